@@ -1,8 +1,10 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"io/fs"
 	"net"
 	"os"
 	"os/exec"
@@ -19,6 +21,7 @@ const readyTimeout = 3 * time.Minute
 // A member is a cluster of one process on loopback, with its clients and the data that they have loaded.
 type member struct {
 	address, peerURL, directory, cgroup string
+	flags                               []string
 	process                             *os.Process
 	exited                              chan struct{}
 	admin                               *client
@@ -28,7 +31,7 @@ type member struct {
 
 // startMember starts a program in an empty directory. A limit of 0 MiB means none.
 func startMember(ctx context.Context, opts *options, program string, limitMiB int, flags ...string) (*member, error) {
-	m := &member{exited: make(chan struct{}), clients: map[string][]*client{}, datasets: map[string]*dataset{}}
+	m := &member{clients: map[string][]*client{}, datasets: map[string]*dataset{}}
 	if err := m.start(ctx, opts, program, limitMiB, flags); err != nil {
 		m.stop()
 		return nil, fmt.Errorf("cannot start %s: %w", program, err)
@@ -45,7 +48,7 @@ func (m *member) start(ctx context.Context, opts *options, program string, limit
 		return err
 	}
 	m.address, m.peerURL = addresses[0], "http://"+addresses[1]
-	words := append([]string{program, "--name=m", "--data-dir=" + m.directory + "/data",
+	m.flags = append([]string{"--name=m", "--data-dir=" + m.directory + "/data",
 		"--listen-client-urls=http://" + m.address, "--advertise-client-urls=http://" + m.address,
 		"--listen-peer-urls=" + m.peerURL, "--initial-advertise-peer-urls=" + m.peerURL,
 		"--initial-cluster=m=" + m.peerURL}, flags...)
@@ -53,6 +56,14 @@ func (m *member) start(ctx context.Context, opts *options, program string, limit
 		if err := m.createCgroup(limitMiB); err != nil {
 			return fmt.Errorf("a memory limit requires root and cgroups; --case=^default needs neither: %w", err)
 		}
+	}
+	return m.launch(ctx, opts, program)
+}
+
+// launch starts a program on the member's directory and addresses, and waits until it serves.
+func (m *member) launch(ctx context.Context, opts *options, program string) error {
+	words := append([]string{program}, m.flags...)
+	if m.cgroup != "" {
 		words = append([]string{"sh", "-c", `echo $$ >"$0/cgroup.procs" && exec "$@"`, m.cgroup}, words...)
 	}
 	logFile := filepath.Join(m.directory, "log")
@@ -62,7 +73,7 @@ func (m *member) start(ctx context.Context, opts *options, program string, limit
 		}
 		logFile = filepath.Join(opts.logDir, filepath.Base(m.directory)+".log")
 	}
-	output, err := os.Create(logFile)
+	output, err := os.OpenFile(logFile, os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o644)
 	if err != nil {
 		return err
 	}
@@ -73,10 +84,11 @@ func (m *member) start(ctx context.Context, opts *options, program string, limit
 	if err := command.Start(); err != nil {
 		return err
 	}
-	m.process = command.Process
+	exited := make(chan struct{})
+	m.process, m.exited = command.Process, exited
 	go func() {
 		_ = command.Wait()
-		close(m.exited)
+		close(exited)
 	}()
 	if err := m.awaitReady(ctx); err != nil {
 		text, _ := os.ReadFile(logFile)
@@ -119,7 +131,7 @@ func (m *member) awaitReady(ctx context.Context) (err error) {
 			return err
 		}
 		err = m.admin.call(ctx, "Range", &pb.RangeRequest{Key: []byte("ready")}, nil)
-		if err == nil || ctx.Err() != nil || m.exitsWithin(50*time.Millisecond) {
+		if err == nil || ctx.Err() != nil || m.exitsWithin(20*time.Millisecond) {
 			return err
 		}
 		m.admin.close()
@@ -169,6 +181,54 @@ func (m *member) awaitQuiet(interval, timeout time.Duration) bool {
 		}
 	}
 	return false
+}
+
+// compilerCPU returns the CPU time of the live JIT compiler threads, which is 0 unless the member is a JVM.
+func (m *member) compilerCPU() (total time.Duration) {
+	threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*", m.process.Pid))
+	for _, thread := range threads {
+		if name, _ := os.ReadFile(thread + "/comm"); bytes.Contains(name, []byte(" CompilerThre")) {
+			var used time.Duration
+			statistics, _ := os.ReadFile(thread + "/schedstat")
+			_, _ = fmt.Sscan(string(statistics), &used)
+			total += used
+		}
+	}
+	return total
+}
+
+// residentBytes returns the resident memory, which includes mapped files.
+func (m *member) residentBytes() (int64, error) {
+	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/statm", m.process.Pid))
+	if err != nil {
+		return 0, err
+	}
+	var size, resident int64
+	_, err = fmt.Sscan(string(text), &size, &resident)
+	return resident * int64(os.Getpagesize()), err
+}
+
+// diskBytes returns the allocated size of the files in a subdirectory of the data directory.
+func (m *member) diskBytes(subdirectory string) (total int64) {
+	// The member may delete files during the walk.
+	_ = filepath.WalkDir(filepath.Join(m.directory, "data", subdirectory), func(path string, _ fs.DirEntry, _ error) error {
+		var status unix.Stat_t
+		if unix.Lstat(path, &status) == nil {
+			total += status.Blocks * 512
+		}
+		return nil
+	})
+	return total
+}
+
+// shutDown sends SIGTERM and waits for the exit. The data remains, so that launch can start the member again.
+func (m *member) shutDown() error {
+	m.admin.close()
+	_ = m.process.Signal(unix.SIGTERM)
+	if !m.exitsWithin(readyTimeout) {
+		return fmt.Errorf("the member did not exit within %v of SIGTERM", readyTimeout)
+	}
+	return nil
 }
 
 // stop kills the process and deletes its data. It does nothing for nil.

@@ -18,6 +18,7 @@ type options struct {
 	strength, sample, megabytes, keys, rounds int
 	deadline, stopAfter                       time.Duration
 	list                                      bool
+	aging                                     agingOptions
 }
 
 func parseOptions(command string, arguments []string) (*options, error) {
@@ -25,20 +26,25 @@ func parseOptions(command string, arguments []string) (*options, error) {
 	flags := flag.NewFlagSet(command, flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	flags.StringVar(&o.quoin, "quoin", os.Getenv("BENCH_QUOIN"), "the `program` under test")
-	flags.StringVar(&o.etcd, "etcd", "etcd", "the `program` to compare with, etcd 3.7 or later")
 	filter := flags.String("case", "", "run only the cases whose names match this `regexp`")
 	skip := flags.String("skip", "^$", "omit the cases whose names match this `regexp`")
 	flags.BoolVar(&o.list, "list", false, "print the names of the cases, and exit")
-	flags.Uint64Var(&o.seed, "seed", 1, "seed for the choice of cases")
-	flags.IntVar(&o.strength, "strength", 0,
-		"cover all combinations of this `number` of range options, up to 7 (default 2; 3 for ranges up to 1,000 MB)")
 	flags.StringVar(&o.workDir, "work-dir", os.TempDir(), "`directory` for the temporary data directories")
 	flags.StringVar(&o.logDir, "logs", "", "`directory` in which to keep the logs of the members")
-	if command == "crowds" {
+	if command != "aging" {
+		flags.StringVar(&o.etcd, "etcd", "etcd", "the `program` to compare with, etcd 3.7 or later")
+		flags.Uint64Var(&o.seed, "seed", 1, "seed for the choice of cases")
+		flags.IntVar(&o.strength, "strength", 0,
+			"cover all combinations of this `number` of range options, up to 7 (default 2; 3 for ranges up to 1,000 MB)")
+	}
+	switch command {
+	case "aging":
+		o.aging.declare(flags)
+	case "crowds":
 		flags.IntVar(&o.sample, "sample", 0, "run only this `number` of random cases")
 		flags.DurationVar(&o.deadline, "deadline", time.Minute, "deadline for all requests of a case")
 		flags.DurationVar(&o.stopAfter, "stop-after", 0, "begin no further case after this time")
-	} else {
+	case "ranges":
 		flags.StringVar(&o.store, "store", o.store, "`contents` of the store: pods, deletions or similar")
 		flags.IntVar(&o.keys, "keys", 0, "`number` of deleted keys (default 200000) or of similar values (default 5000)")
 		flags.IntVar(&o.megabytes, "megabytes", o.megabytes, "total size of the current pods")
@@ -73,6 +79,9 @@ func parseOptions(command string, arguments []string) (*options, error) {
 	}
 	if o.skip, err = regexp.Compile(*skip); err != nil {
 		return nil, fmt.Errorf("--skip: %w", err)
+	}
+	if command == "aging" {
+		return o, o.aging.resolve(o.quoin)
 	}
 	if _, err := exec.LookPath(o.quoin); err != nil && !o.list {
 		return nil, fmt.Errorf("%w; set --quoin, or run ./mvnw -DskipTests package", err)

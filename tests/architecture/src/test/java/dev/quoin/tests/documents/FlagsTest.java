@@ -52,7 +52,10 @@ class FlagsTest {
                 .filter(FlagsTest::isOfTools)
                 .flatMap(file -> flags(COMMENT.matcher(Checkout.text(file)).replaceAll("")))
                 .forEach(known::add);
-        Stream.of("benchmarks/incidents/options.go", "benchmarks/requests/options.go")
+        Stream.of(
+                        "benchmarks/incidents/options.go",
+                        "benchmarks/requests/options.go",
+                        "benchmarks/requests/aging_options.go")
                 .map(file -> Checkout.text(Checkout.ROOT.resolve(file)))
                 .flatMap(text -> GO_FLAG.matcher(text).results())
                 .forEach(flag -> known.add("--" + flag.group(1)));
