@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
         name = "bench",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        subcommands = {Cluster.class, Upkeep.class, Profile.class, Render.class, Join.class, Diff.class},
+        subcommands = {Cluster.class, Upkeep.class, Sustained.class, Profile.class, Render.class, Join.class, Diff.class
+        },
         description = {
             "Measures requests/s, latency and server CPU per request.",
             "With --compare, the servers run on loopback, and take short turns in random order."

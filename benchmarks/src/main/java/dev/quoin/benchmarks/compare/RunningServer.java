@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.http2.BlockingCall;
+import dev.quoin.benchmarks.http2.GrpcConnection;
 import dev.quoin.benchmarks.http2.GrpcConnector;
 import dev.quoin.benchmarks.load.LoadGenerator;
 import dev.quoin.benchmarks.load.LoadShape;
@@ -103,8 +104,7 @@ final class RunningServer implements AutoCloseable {
             setup.restore(home, progress);
             launch();
             replay = setup.prepare(home, connector);
-            renewals = new LeaseRenewals(
-                    BlockingCall.await(connector.connect(home.clients().getFirst())));
+            renewals = new LeaseRenewals(connection());
             SnapshotSetup.defragment(home, connector, progress);
             IdleCpu.awaitQuiet(process().account());
             restoredBytes = home.bytesOnDisk();
@@ -212,6 +212,18 @@ final class RunningServer implements AutoCloseable {
             load.use(replay);
         }
         return load;
+    }
+
+    /** Opens one connection to the first member. */
+    GrpcConnection connection() throws IOException {
+        connector.token(token);
+        home.authenticate(connector);
+        try {
+            return BlockingCall.await(connector.connect(home.clients().getFirst()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
     }
 
     /** Deletes the data after SIGINT or SIGTERM. A server or restore that still ran could create new files. */

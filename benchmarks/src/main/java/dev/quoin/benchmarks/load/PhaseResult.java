@@ -1,6 +1,7 @@
 package dev.quoin.benchmarks.load;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,6 +35,22 @@ public record PhaseResult(
             end = Math.max(end, tally.lastResponseNanos);
         }
         return new PhaseResult(latencies, beside, errors, unsupported, end - startNanos);
+    }
+
+    /** Returns the result of a phase without requests. */
+    public static PhaseResult none() {
+        return of(List.of(new Tally()), Long.MAX_VALUE);
+    }
+
+    /** Returns the result of this phase and a later one together. */
+    public PhaseResult plus(PhaseResult later) {
+        Histogram allLatencies = latencies.copy();
+        allLatencies.add(later.latencies);
+        Map<String, Long> allErrors = new TreeMap<>(errors);
+        later.errors.forEach((kind, count) -> allErrors.merge(kind, count, Long::sum));
+        Set<String> allUnsupported = new TreeSet<>(unsupported);
+        allUnsupported.addAll(later.unsupported);
+        return new PhaseResult(allLatencies, beside + later.beside, allErrors, allUnsupported, nanos + later.nanos);
     }
 
     /** Requests that succeeded. */

@@ -22,6 +22,11 @@ public final class JsonReport {
         return GSON.toJson(report) + "\n";
     }
 
+    /** Returns the report of {@code bench sustained} as JSON. */
+    public static String of(SustainedReport report) {
+        return GSON.toJson(report) + "\n";
+    }
+
     /**
      * Parses a JSON report.
      *

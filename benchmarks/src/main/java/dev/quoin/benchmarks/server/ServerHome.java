@@ -33,6 +33,9 @@ public final class ServerHome implements AutoCloseable {
     /** Large enough for any benchmark, and below the default size limit of the LMDB backend. */
     private static final long LARGE_QUOTA_BYTES = 60L << 30;
 
+    /** The directories of Quoin's store and of etcd's. Quoin's comes first, because it can have both. */
+    private static final List<String> STORES = List.of("member/store", "member/snap");
+
     private final ServerSpec spec;
     private final List<String> prefix;
     private final boolean likeKubeadm;
@@ -224,6 +227,22 @@ public final class ServerHome implements AutoCloseable {
     /** Returns the disk space that the data of all members occupies. */
     public long bytesOnDisk() throws IOException {
         return Directories.bytesOnDisk(data());
+    }
+
+    /**
+     * Returns the disk space of the members' stores. It excludes the logs and the reserved space, whose sizes do not
+     * follow the data. A member with an unknown layout counts in full.
+     */
+    public long storeBytesOnDisk() throws IOException {
+        long bytes = 0;
+        for (int member = 0; member < members(); member++) {
+            bytes += Directories.bytesOnDisk(STORES.stream()
+                    .map(data(member)::resolve)
+                    .filter(Files::isDirectory)
+                    .findFirst()
+                    .orElse(data(member)));
+        }
+        return bytes;
     }
 
     @Override

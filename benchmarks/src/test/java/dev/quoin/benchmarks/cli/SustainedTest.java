@@ -1,0 +1,64 @@
+package dev.quoin.benchmarks.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.google.gson.Gson;
+import dev.quoin.benchmarks.report.SustainedReport;
+import dev.quoin.benchmarks.report.SustainedReport.Row;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a short form of {@code bench sustained}. Requires etcd in the directory {@code QUOIN_PEER_BIN}. */
+@Tag("full")
+class SustainedTest {
+    @TempDir
+    Path work;
+
+    @TempDir
+    Path reports;
+
+    private final StringWriter output = new StringWriter();
+
+    private int run(String arguments) {
+        return Bench.commandLine()
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
+                .execute(("sustained " + arguments).split(" "));
+    }
+
+    @Test
+    void reportsEachPeriodAndContinuesAfterFailedServer() throws IOException {
+        String etcd = System.getenv("QUOIN_PEER_BIN");
+        assumeThat(etcd).as("QUOIN_PEER_BIN").isNotNull();
+        Path json = reports.resolve("report.json");
+
+        int code = run("--compare broken=" + etcd + ",etcd=" + etcd + " --server-flag broken=--unknown --keys 1000"
+                + " --clients 8 --connections 2 --warmup 0s --duration 1200ms --period 500ms --compact-every 100ms"
+                + " --work-dir " + work + " --json " + json);
+
+        assertThat(code).as("%s", output).isEqualTo(1);
+        assertThat(output.toString()).contains("dropping broken", "each period", "whole run");
+        SustainedReport report = new Gson().fromJson(Files.readString(json), SustainedReport.class);
+        assertThat(report.periods()).extracting(Row::server).containsExactly("etcd", "etcd", "etcd");
+        assertThat(report.totals()).singleElement().satisfies(total -> {
+            assertThat(total.errors()).isZero();
+            assertThat(total.requestsPerSecond()).isPositive();
+            assertThat(total.storeBytes()).isPositive().isLessThan(total.diskBytes());
+            assertThat(report.periods()).extracting(Row::maxMicros).contains(total.maxMicros());
+        });
+        assertThat(work).isEmptyDirectory();
+    }
+
+    @Test
+    void refusesEmptyPeriod() {
+        assertThat(run("--compare rocksdb --period 0s")).isEqualTo(2);
+        assertThat(output.toString()).contains("--period");
+    }
+}
