@@ -52,6 +52,7 @@ public final class QuotaSize {
         this.options = options;
         this.peers = peers;
         this.bytes = options.quotaBytes();
+        warnIfUntested();
     }
 
     /** Allows decisions. They would be wrong while the store still lacks data or alarms of the cluster. */
@@ -97,6 +98,17 @@ public final class QuotaSize {
                     .addKeyValue("quota-size-bytes", next)
                     .addKeyValue("in-use-bytes", used)
                     .log("adjusted the default backend quota to the cluster and its data");
+            warnIfUntested();
+        }
+    }
+
+    private void warnIfUntested() {
+        if (bytes > options.testedBytes()) {
+            LOG.atWarn()
+                    .addKeyValue("quota-size-bytes", bytes)
+                    .addKeyValue("tested-size-bytes", options.testedBytes())
+                    .log("the backend quota exceeds the tested size of this member's store; "
+                            + "to stay within it, set --quota-backend-bytes to that size on all members");
         }
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param syncPause the minimum time between syncs, unless 4 times {@code syncBytes} were applied. Under load, a sync
  *     every few thousand entries costs more than the entries themselves
  * @param quotaFile the file that remembers the default quota of a full store, or null
+ * @param testedBytes the size up to which this member's backend has been tested; a larger quota causes a warning
  */
 public record StoreOptions(
         long quotaBytes,
@@ -25,7 +26,8 @@ public record StoreOptions(
         long syncBytes,
         Duration syncInterval,
         Duration syncPause,
-        @Nullable Path quotaFile) {
+        @Nullable Path quotaFile,
+        long testedBytes) {
     /** The defaults, with etcd's quota and snapshot count. */
     public static final StoreOptions DEFAULT =
             new StoreOptions(2L << 30, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ofSeconds(1));
@@ -33,6 +35,26 @@ public record StoreOptions(
     /** Creates options with a quota that does not depend on the other members. */
     public StoreOptions(long quotaBytes, long syncEntries, long syncBytes, Duration syncInterval, Duration syncPause) {
         this(quotaBytes, 0, syncEntries, syncBytes, syncInterval, syncPause, null);
+    }
+
+    /** Creates options for a backend that has been tested at every size. */
+    public StoreOptions(
+            long quotaBytes,
+            long quotaWithEtcdBytes,
+            long syncEntries,
+            long syncBytes,
+            Duration syncInterval,
+            Duration syncPause,
+            @Nullable Path quotaFile) {
+        this(
+                quotaBytes,
+                quotaWithEtcdBytes,
+                syncEntries,
+                syncBytes,
+                syncInterval,
+                syncPause,
+                quotaFile,
+                Long.MAX_VALUE);
     }
 
     /** Returns true if the quota depends on the other members. */

@@ -35,6 +35,7 @@ import dev.quoin.control.admission.AdmissionRules;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.net.client.SharedTransport;
 import dev.quoin.node.CloseStack;
@@ -314,7 +315,13 @@ final class NodeAssembly implements AutoCloseable {
         PeerHub hub = new PeerHub(embedding.peers(peers), plan.joinsRestore());
         return new Node(
                 NodeConfigs.node(
-                        options, observing, plan.identity(), home.directoryId(), storeHeapBytes(), quota(home)),
+                        options,
+                        observing,
+                        plan.identity(),
+                        home.directoryId(),
+                        storeHeapBytes(),
+                        quota(home),
+                        testedBytes()),
                 new NodeEnvironment(
                         componentHost, store, hub, plan.known(), audit, tracing, backup(), authenticator, floors),
                 machine -> engine(home, hub, machine));
@@ -322,12 +329,17 @@ final class NodeAssembly implements AutoCloseable {
 
     private long quota(MemberHome home) {
         long volumeBytes = home.directory().store().toFile().getTotalSpace();
-        // Large stores have been tested only without encryption.
-        long testedBytes =
-                host.disk().sealing().isOn() ? 0 : providers.backend().testedBytes();
-        long quota = options.limits().quotaOn(volumeBytes, testedBytes);
+        long quota = options.limits().quotaOn(volumeBytes, testedBytes());
         StartLog.quota(quota);
         return quota;
+    }
+
+    private long testedBytes() {
+        long minimum = StoreOptions.DEFAULT.quotaBytes();
+        // Large stores have been tested only without encryption.
+        return host.disk().sealing().isOn()
+                ? minimum
+                : Math.max(minimum, providers.backend().testedBytes());
     }
 
     /** Returns the heap that the backend's buffers and the encrypted store may use. */

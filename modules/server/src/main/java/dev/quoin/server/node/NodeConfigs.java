@@ -56,7 +56,8 @@ final class NodeConfigs {
             MemberIdentity identity,
             long directoryId,
             long storeHeapBytes,
-            long quotaBytes) {
+            long quotaBytes,
+            long testedBytes) {
         NodeLimits limits = options.limits();
         MemberInfo member = new MemberInfo(
                 identity,
@@ -85,7 +86,8 @@ final class NodeConfigs {
                         options.durability().syncBytes(),
                         StoreOptions.DEFAULT.syncInterval(),
                         StoreOptions.DEFAULT.syncPause(),
-                        options.identity().dataDir().resolve("member/quota")),
+                        options.identity().dataDir().resolve("member/quota"),
+                        testedBytes),
                 new ClusterOptions(
                         options.reconfiguration().maxLearners(),
                         options.reconfiguration().strict(),

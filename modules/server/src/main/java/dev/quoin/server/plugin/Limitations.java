@@ -47,7 +47,7 @@ final class Limitations {
         return missing;
     }
 
-    /** Returns the upper limit of the default quota. */
+    /** Returns the largest default quota that a voter with this backend allows. */
     static long testedBytes(StorageBackendProvider backend) {
         return Math.max(MINIMUM_QUOTA, backend.testedBytes());
     }
@@ -59,7 +59,7 @@ final class Limitations {
         if (plugin.provider() instanceof StorageBackendProvider backend) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "default quota: at most %.1f GiB; the smallest quota limits the cluster",
+                    "default quota: at most %.1f GiB, unless a majority of the voters allows more",
                     testedBytes(backend) / (double) (1 << 30)));
         }
         if (!plugin.inModule()

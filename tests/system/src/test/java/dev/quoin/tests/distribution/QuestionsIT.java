@@ -109,4 +109,10 @@ class QuestionsIT {
         assertThat(Outcome.of(tree.command("config", "--changed", "--check")).messages())
                 .containsExactly("quoin: --check and --changed are mutually exclusive");
     }
+
+    @Test
+    void statesThatMajorityDecidesDefaultQuota() throws Exception {
+        assertThat(Outcome.of(Tree.built().command("plugins", "lmdb")).output())
+                .contains("default quota: at most 2.0 GiB, unless a majority of the voters allows more");
+    }
 }

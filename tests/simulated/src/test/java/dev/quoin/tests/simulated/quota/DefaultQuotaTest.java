@@ -2,6 +2,11 @@ package dev.quoin.tests.simulated.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.quoin.core.maintenance.QuotaSize;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -14,6 +19,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests that members with different volumes agree on one default quota, which does not fall below the data. */
 class DefaultQuotaTest {
@@ -85,6 +91,27 @@ class DefaultQuotaTest {
         start(explicit(LARGE), explicit(LARGE), derived(SMALL));
         fill(ABOVE_SMALL);
         assertWritableWithQuota(LARGE);
+    }
+
+    @Test
+    void memberWarnsOnceIfTheQuotaExceedsItsTestedSize() {
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        Logger logger = (Logger) LoggerFactory.getLogger(QuotaSize.class);
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        try {
+            start(tested(SMALL), tested(LARGE), tested(LARGE));
+            assertWritableWithQuota(LARGE);
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
+        }
+
+        assertThat(lines.list).singleElement().satisfies(line -> {
+            assertThat(line.getFormattedMessage()).contains("exceeds the tested size");
+            assertThat(line.getKeyValuePairs()).map(pair -> pair.value).containsExactly((long) LARGE, (long) SMALL);
+        });
     }
 
     /** Members without a quota report none, like earlier releases. */
@@ -181,6 +208,10 @@ class DefaultQuotaTest {
     private static StoreOptions derived(long bytes) {
         return new StoreOptions(
                 bytes, SMALL, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ZERO, Path.of("/member/quota"));
+    }
+
+    private static StoreOptions tested(long bytes) {
+        return new StoreOptions(bytes, SMALL, 10_000, 16L << 20, Duration.ofSeconds(10), Duration.ZERO, null, bytes);
     }
 
     private static StoreOptions explicit(long bytes) {
