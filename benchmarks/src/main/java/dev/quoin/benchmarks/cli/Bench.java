@@ -177,7 +177,8 @@ public final class Bench implements Callable<Integer> {
                 findings.states(),
                 findings.profiles(),
                 findings.disk(),
-                findings.failures());
+                findings.failures(),
+                findings.operations());
         PrintWriter out = command.getOut();
         out.print(TerminalReport.of(report));
         out.flush();

@@ -90,7 +90,7 @@ final class LoadDescription {
         facts.put(
                 Report.ASSUMED + "reads",
                 "linearizable gets, spread evenly over " + sample.keys().size()
-                        + " of the current keys; no lists or watches");
+                        + " of the current keys; no lists or watches during the load");
         facts.put(
                 Report.ASSUMED + "writes",
                 "one key per request, in random order, without comparisons or compactions; "
@@ -101,6 +101,9 @@ final class LoadDescription {
         facts.put(
                 Report.ASSUMED + "updates",
                 "the first update of a key that the snapshot no longer has creates it, and that key is never deleted");
+        facts.put(
+                Report.ASSUMED + "operations",
+                "after the load, each round deletes up to 10,000 short-lived keys, lists 20 pages, compacts, and lists again");
         facts.put(Report.ASSUMED + "leases", "restored leases are renewed, so no key expires");
         facts.put(Report.ASSUMED + "disk use", "a store with over 10% of free pages is defragmented after the restore");
     }

@@ -27,6 +27,11 @@ final class DiskMeter {
         hasSyncedData = true;
     }
 
+    /** Excludes the bytes written so far, because only some servers defragment a restored snapshot. */
+    void restored(long writtenBytes) {
+        earlierBytes = writtenBytes;
+    }
+
     /** Notes the end of the filling. Its syncs do not cover the writes of the workload that follows. */
     void filled(Map<String, Double> metrics) {
         trackSyncs(metrics);

@@ -3,6 +3,7 @@ package dev.quoin.benchmarks.compare;
 import dev.quoin.benchmarks.profile.CpuProfile;
 import dev.quoin.benchmarks.report.DiskRow;
 import dev.quoin.benchmarks.report.Failure;
+import dev.quoin.benchmarks.report.OperationRow;
 import dev.quoin.benchmarks.report.PhaseRow;
 import dev.quoin.benchmarks.report.ServerRow;
 import java.io.PrintWriter;
@@ -24,6 +25,7 @@ public final class Measurements {
     private final List<ServerRow> states = new ArrayList<>();
     private final List<CpuProfile> profiles = new ArrayList<>();
     private final List<DiskRow> disk = new ArrayList<>();
+    private final List<OperationRow> operations = new ArrayList<>();
     private final Set<Failure> failures = new LinkedHashSet<>();
     private final Map<String, String> dropped = new LinkedHashMap<>();
     private final PrintWriter watcher;
@@ -71,6 +73,16 @@ public final class Measurements {
 
     void add(DiskRow row) {
         disk.add(row);
+    }
+
+    void add(OperationRow row) {
+        operations.add(row);
+    }
+
+    /** Returns true if a server has failed a request, a restart or the run. */
+    boolean hasFailed(String server) {
+        return failures.stream().anyMatch(failure -> failure.server().equals(server))
+                || phases.stream().anyMatch(row -> row.server().equals(server) && row.errors() > 0);
     }
 
     void add(Failure failure) {
@@ -124,6 +136,10 @@ public final class Measurements {
 
     public List<DiskRow> disk() {
         return List.copyOf(disk);
+    }
+
+    public List<OperationRow> operations() {
+        return List.copyOf(operations);
     }
 
     public List<Failure> failures() {

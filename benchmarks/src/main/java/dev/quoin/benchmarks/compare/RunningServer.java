@@ -42,6 +42,7 @@ final class RunningServer implements AutoCloseable {
     private @Nullable Replay replay;
     private @Nullable LeaseRenewals renewals;
     private @Nullable Long restoredBytes;
+    private @Nullable Long restoredStoreBytes;
     private String token = "";
     private long fillRevisions;
     private @Nullable LoadShape filled;
@@ -104,10 +105,12 @@ final class RunningServer implements AutoCloseable {
             setup.restore(home, progress);
             launch();
             replay = setup.prepare(home, connector);
-            renewals = new LeaseRenewals(connection());
+            renewLeases();
             SnapshotSetup.defragment(home, connector, progress);
             IdleCpu.awaitQuiet(process().account());
             restoredBytes = home.bytesOnDisk();
+            restoredStoreBytes = home.storeBytesOnDisk();
+            disk.restored(new ProcessUsage(process().pid()).writeBytes());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -124,6 +127,12 @@ final class RunningServer implements AutoCloseable {
     @Nullable
     Long restoredBytes() {
         return restoredBytes;
+    }
+
+    /** Returns the part of {@link #restoredBytes} that excludes the logs. */
+    @Nullable
+    Long restoredStoreBytes() {
+        return restoredStoreBytes;
     }
 
     private void enableUsers() throws IOException {
@@ -166,6 +175,16 @@ final class RunningServer implements AutoCloseable {
         process().close();
         process = null;
         launch();
+    }
+
+    /** Keeps the existing leases alive until the next restart. */
+    void renewLeases() throws IOException {
+        try {
+            renewals = new LeaseRenewals(connection());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
     }
 
     private void stopRenewals() {

@@ -6,6 +6,7 @@ import dev.quoin.benchmarks.proc.Memory;
 import dev.quoin.benchmarks.report.Failure;
 import dev.quoin.benchmarks.report.Median;
 import dev.quoin.benchmarks.report.ServerRow;
+import dev.quoin.benchmarks.sample.DataSample;
 import dev.quoin.benchmarks.server.ServerSpec;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,6 +77,13 @@ final class ServerGroup {
                     () -> measurements.add(server.disk(round, plan.workloads().getLast())));
         }
         states.forEach((server, state) -> measurements.add(withRestart(server, state)));
+        DataSample sample = plan.sample();
+        if (sample != null && plan.mode() != Plan.Mode.WARM_ONLY) {
+            new EngineRun(plan, sample, measurements)
+                    .run(servers.stream()
+                            .filter(server -> !measurements.hasFailed(server.label()))
+                            .toList());
+        }
     }
 
     private void prepare(RunningServer server, Workload workload, @Nullable Workload previous) throws IOException {
@@ -93,7 +101,7 @@ final class ServerGroup {
             return state;
         }
         try {
-            return state.restarted(restartMillis(server));
+            return state.restarted(restartMillis(server), server.home().storeBytesOnDisk());
         } catch (IOException e) {
             measurements.progress(round, server.label(), "the restart failed: " + e.getMessage());
             measurements.add(new Failure(server.label(), Failure.Stage.RESTART));
@@ -157,6 +165,8 @@ final class ServerGroup {
                 Math.max(measurements.peakBytes(round, server.label()), memory.resident()),
                 server.home().bytesOnDisk(),
                 server.restoredBytes(),
-                server.process().account().usesAotCache().orElse(null));
+                server.process().account().usesAotCache().orElse(null),
+                server.home().storeBytesOnDisk(),
+                server.restoredStoreBytes());
     }
 }

@@ -75,8 +75,8 @@ final class SnapshotSetup {
                 Math.max(plan.warmUp().toMillis(), plan.maxWarmUp().toMillis()) / 1e3;
         double turns = 1 + plan.rounds() * (plan.profile() ? 2.0 : 1.0);
         double requests = warmUpSeconds * plan.shape().rate() + turns * plan.requests();
-        double written =
-                requests * plan.shape().writePercent() / 100 * (sample.meanWriteBytes() + WRITE_OVERHEAD_BYTES);
+        double written = requests * plan.shape().writePercent() / 100 * (sample.meanWriteBytes() + WRITE_OVERHEAD_BYTES)
+                + EngineRun.MAX_BYTES;
         int members = servers.size() * plan.members();
         double needed = members * (MEMBER_BYTES + STORE_FACTOR * (sample.fileBytes() + written) + written);
         long free = Files.getFileStore(plan.folder()).getUsableSpace();

@@ -24,8 +24,19 @@ public final class BlockingCall extends GrpcCall {
 
     private final CompletableFuture<GrpcStatus> done = new CompletableFuture<>();
     private final ByteArrayOutputStream response = new ByteArrayOutputStream();
+    private final boolean keepsResponse;
 
-    private BlockingCall() {}
+    private BlockingCall(boolean keepsResponse) {
+        this.keepsResponse = keepsResponse;
+    }
+
+    /** Makes a call whose response may be too large to keep. Throws unless the status is OK. */
+    public static void discardResponse(GrpcConnection connection, EtcdMethods method, MessageLite request)
+            throws IOException, InterruptedException {
+        BlockingCall call = new BlockingCall(false);
+        call.setRequest(method, OneCall.frame(request));
+        await(connection, call, call.done);
+    }
 
     /** Returns the response message. Throws unless the status is OK. */
     public static ByteString make(GrpcConnection connection, EtcdMethods method, MessageLite request)
@@ -36,7 +47,7 @@ public final class BlockingCall extends GrpcCall {
     /** Sends messages that have their gRPC prefixes, ends the stream, and returns all response messages. */
     public static List<ByteString> stream(GrpcConnection connection, EtcdMethods method, byte[] frames)
             throws IOException, InterruptedException {
-        BlockingCall call = new BlockingCall();
+        BlockingCall call = new BlockingCall(true);
         call.setRequest(method, frames);
         await(connection, call, call.done);
         List<ByteString> messages = new ArrayList<>();
@@ -77,7 +88,9 @@ public final class BlockingCall extends GrpcCall {
 
     @Override
     protected void read(ByteBuf data) {
-        response.writeBytes(ByteBufUtil.getBytes(data));
+        if (keepsResponse) {
+            response.writeBytes(ByteBufUtil.getBytes(data));
+        }
     }
 
     @Override

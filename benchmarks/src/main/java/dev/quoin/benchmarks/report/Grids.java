@@ -58,15 +58,24 @@ final class Grids {
                 .toList();
     }
 
-    private boolean isCompared(Metric metric) {
+    /** Explains how the tables of the workloads combine the rounds. */
+    String method() {
+        return report.usesSnapshot()
+                ? "p99, p99.9 and server CPU time cover all rounds together. Other figures are medians over the rounds."
+                : "Medians over the rounds; a ratio is taken within each round.";
+    }
 
-        return Verdict.METRICS.contains(metric) && report.servers().size() > 1;
+    private boolean isCompared(Metric metric) {
+        return Verdict.METRICS.contains(metric) && report.servers().size() > 1 && !report.usesSnapshot();
     }
 
     private List<String> workloadRow(String title, String server, List<Metric> metrics) {
         List<String> row = new ArrayList<>(List.of(server));
         for (Metric metric : metrics) {
-            row.add(number(summary.median(title, server, metric), metric.format()));
+            Optional<Median> figure = report.usesSnapshot()
+                    ? summary.pooled(title, server, metric)
+                    : summary.median(title, server, metric);
+            row.add(number(figure, metric.format()));
             if (isCompared(metric)) {
                 Optional<Median> ratio = summary.ratio(title, server, metric);
                 int rounds = summary.rounds(title, server);

@@ -107,9 +107,13 @@ public final class HtmlReport {
     }
 
     private void details() {
-        page.append("<p>Bars and their numbers are medians over the rounds, circles single rounds. Ratios to <b>")
-                .append(Svg.escape(report.baseline()))
-                .append("</b> are taken within each round.</p>\n");
+        if (report.usesSnapshot()) {
+            page.append("<p>" + grids.method() + "</p>\n");
+        } else {
+            page.append("<p>Bars and their numbers are medians over the rounds, circles single rounds. Ratios to <b>")
+                    .append(Svg.escape(report.baseline()))
+                    .append("</b> are taken within each round.</p>\n");
+        }
         List<Grid> tables = grids.workloads();
         for (int i = 0; i < tables.size(); i++) {
             workload(summary.titles().get(i), tables.get(i));
@@ -149,7 +153,8 @@ public final class HtmlReport {
     private void workload(String title, Grid table) {
         heading(title);
         page.append("<div class=\"plots\">\n");
-        for (Metric metric : Verdict.METRICS) {
+        // A bar shows the median of the rounds, which is not the figure that decides a snapshot's ranking.
+        for (Metric metric : report.usesSnapshot() ? List.<Metric>of() : Verdict.METRICS) {
             List<BarPlot.Bar> bars = new ArrayList<>();
             for (String server : summary.servers()) {
                 List<Double> values = summary.rows(title, server).stream()

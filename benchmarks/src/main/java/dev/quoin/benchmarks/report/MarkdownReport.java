@@ -25,11 +25,11 @@ public final class MarkdownReport {
             page.append(Verdict.RULE + "\n\n");
         }
         page.append("```sh\n").append(report.command()).append("\n```\n\n");
-        page.append("Medians over the rounds; a ratio is taken within each round.\n\n");
+        Grids grids = new Grids(report);
+        page.append(grids.method() + "\n\n");
         facts("Machine", report.machine(), page);
         facts("Load", report.settings(), page);
         servers(report, page);
-        Grids grids = new Grids(report);
         section("Requests", grids.workloads(), page);
         if (!report.states().isEmpty()) {
             section("At rest", List.of(grids.states()), page);

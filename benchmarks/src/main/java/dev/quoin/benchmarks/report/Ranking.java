@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -13,15 +14,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Names the best server, or the tied servers, for latency, CPU, memory, disk use and restart time. */
+/** Names the best server, or the tied servers, for each figure. */
 final class Ranking {
     static final String RULE = "Lower is better. Latency and CPU tie unless the rounds prove a difference. "
             + "The p99 covers the requests of all rounds, and also loses if it is more than twice the best. "
-            + "Memory and disk use tie within 10%, and restart times within 25%. Memory includes mapped files.";
+            + "Sizes tie within 10%, and other times within 25%. Memory includes mapped files. "
+            + "A store's size excludes the log, but written bytes include it.";
 
     private static final double STALL_MARGIN = 2;
     private static final double SIZE_MARGIN = 1.1;
-    private static final double RESTART_MARGIN = 1.25;
+    private static final double TIME_MARGIN = 1.25;
+    private static final double KIB = 1 << 10;
     private static final double MIB = 1 << 20;
 
     private final Report report;
@@ -50,19 +53,70 @@ final class Ranking {
         addRounds("p50 latency, ms", Metric.P50);
         addRounds("p99 latency, ms", Metric.P99);
         addRounds("CPU per request, µs", Metric.SERVER_CPU);
+        report.operations().stream().map(OperationRow::operation).distinct().forEach(this::addOperation);
         String remark = hasEqualWrites() ? "" : " (unequal writes)";
         String caches = Caveats.missingCaches(report).isPresent() ? " (missing AOT caches)" : "";
         addState("peak memory, MiB" + remark + caches, SIZE_MARGIN, row -> row.peakBytes() / MIB);
-        addState(
-                "disk after the restore, MiB",
-                SIZE_MARGIN,
-                row -> row.restoredBytes() == null ? null : row.restoredBytes() / MIB);
-        addState("disk after the load, MiB" + remark, SIZE_MARGIN, row -> row.diskBytes() / MIB);
-        addState("restart time, ms" + remark + caches, RESTART_MARGIN, ServerRow::restartMillis);
+        addSizes(remark);
+        addWrites();
+        addState("restart time, ms" + remark + caches, TIME_MARGIN, ServerRow::restartMillis);
         List<String> header = new ArrayList<>(List.of("figure", "best"));
         header.addAll(summary.servers());
         header.add("select it with");
         return new Grid("best candidate for each figure", header, rows);
+    }
+
+    /** Ranks the stores alone, because logs are preallocated. Earlier releases measured only whole directories. */
+    private void addSizes(String remark) {
+        if (report.states().stream().allMatch(row -> row.storeBytes() != null)) {
+            addState("store after the restore, MiB", SIZE_MARGIN, row -> mebibytes(row.restoredStoreBytes()));
+            addState("store after the load, MiB" + remark, SIZE_MARGIN, row -> mebibytes(row.storeBytes()));
+        } else {
+            addState("disk after the restore, MiB", SIZE_MARGIN, row -> mebibytes(row.restoredBytes()));
+            addState("disk after the load, MiB" + remark, SIZE_MARGIN, row -> row.diskBytes() / MIB);
+        }
+    }
+
+    private static @Nullable Double mebibytes(@Nullable Long bytes) {
+        return bytes == null ? null : bytes / MIB;
+    }
+
+    /** Ranks the written bytes. After unequal writes, the total would favor the slower server. */
+    private void addWrites() {
+        boolean perPut = !hasEqualWrites();
+        addFigure(perPut ? "written per put, KiB" : "written under load, MiB", SIZE_MARGIN, server -> {
+            Map<Integer, List<DiskRow>> rounds = report.disk().stream()
+                    .filter(row -> row.server().equals(server))
+                    .collect(Collectors.groupingBy(DiskRow::round));
+            // The kernel counts no writes to tmpfs.
+            return median(rounds.values().stream()
+                    .map(round -> written(round, perPut))
+                    .filter(value -> value > 0 && Double.isFinite(value))
+                    .toList());
+        });
+    }
+
+    private static double written(List<DiskRow> round, boolean perPut) {
+        double bytes = round.stream().mapToDouble(DiskRow::writtenBytes).sum();
+        double puts = round.stream()
+                .mapToDouble(row -> Objects.requireNonNullElse(row.puts(), 0.0))
+                .sum();
+        return perPut ? bytes / puts / KIB : bytes / MIB;
+    }
+
+    private void addOperation(String operation) {
+        addFigure(
+                operation + ", ms",
+                TIME_MARGIN,
+                server -> median(report.operations().stream()
+                        .filter(row ->
+                                row.server().equals(server) && row.operation().equals(operation))
+                        .map(OperationRow::millis)
+                        .toList()));
+    }
+
+    private static Optional<Median> median(List<Double> values) {
+        return values.isEmpty() ? Optional.empty() : Optional.of(Median.of(values));
     }
 
     /** Returns false if a faster server received more writes, and so had to store more. */
@@ -81,18 +135,12 @@ final class Ranking {
                 .filter(title -> !title.endsWith(PhaseRow.COLD))
                 .toList();
         for (String title : titles) {
-            Function<String, Optional<Median>> figure = server -> overall(title, server, metric);
+            Function<String, Optional<Median>> figure = server -> summary.pooled(title, server, metric);
             List<String> best = summary.rounds() < 2
                     ? List.of()
                     : unbeaten(figure, (server, other) -> isWorse(title, metric, server, other));
             add(titles.size() == 1 ? name : name + " (" + title + ")", metric.format(), figure, best);
         }
-    }
-
-    private Optional<Median> overall(String title, String server, Metric metric) {
-        return metric == Metric.P99
-                ? PooledLatency.micros(summary.rows(title, server), 99).map(micros -> Median.of(List.of(micros / 1e3)))
-                : summary.overall(title, server, metric);
     }
 
     private boolean isWorse(String title, Metric metric, String server, String other) {
@@ -104,13 +152,16 @@ final class Ranking {
             return proven;
         }
         // The interval describes a typical round, so it can favor a server that stalls in a few rounds.
-        return overall(title, server, metric).orElseThrow().value()
+        return summary.pooled(title, server, metric).orElseThrow().value()
                 > (proven ? 1 : STALL_MARGIN)
-                        * overall(title, other, metric).orElseThrow().value();
+                        * summary.pooled(title, other, metric).orElseThrow().value();
     }
 
     private void addState(String name, double margin, Function<ServerRow, @Nullable Double> value) {
-        Function<String, Optional<Median>> figure = server -> summary.stateMedian(server, value);
+        addFigure(name, margin, server -> summary.stateMedian(server, value));
+    }
+
+    private void addFigure(String name, double margin, Function<String, Optional<Median>> figure) {
         BiPredicate<String, String> losesTo =
                 (server, other) -> figure.apply(server).orElseThrow().min()
                         > margin * figure.apply(other).orElseThrow().max();

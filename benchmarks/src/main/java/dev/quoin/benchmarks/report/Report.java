@@ -1,5 +1,6 @@
 package dev.quoin.benchmarks.report;
 
+import dev.quoin.benchmarks.load.Workload;
 import dev.quoin.benchmarks.profile.CpuProfile;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ public record Report(
         List<ServerRow> states,
         List<CpuProfile> profiles,
         List<DiskRow> disk,
-        List<Failure> failures) {
+        List<Failure> failures,
+        List<OperationRow> operations) {
     /** The format version. Increment it when a change to these records is incompatible with older JSON. */
     public static final int FORMAT = 1;
 
@@ -37,10 +39,19 @@ public record Report(
     /** The prefix of the settings that a user's data did not determine. */
     public static final String ASSUMED = "assumed ";
 
-    /** Accepts the JSON of earlier releases, which has no disk activity or failures. */
+    /** Accepts the JSON of earlier releases, which has no disk activity, failures or operations. */
     public Report {
         disk = Objects.requireNonNullElse(disk, List.of());
         failures = Objects.requireNonNullElse(failures, List.of());
+        operations = Objects.requireNonNullElse(operations, List.of());
+    }
+
+    /**
+     * Returns true if the servers ran on a user's snapshot. The {@link Ranking} is then the only verdict, because the
+     * rate is fixed, and the user wants the best candidate instead of a ratio to a baseline.
+     */
+    boolean usesSnapshot() {
+        return phases.stream().anyMatch(row -> row.workload().equals(Workload.REPLAY.text()));
     }
 
     /** Returns the settings that say what a load took from a user's data, and what it assumed. */

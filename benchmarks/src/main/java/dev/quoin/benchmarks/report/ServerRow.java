@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param diskBytes the disk space allocated to the data directory after the load
  * @param restoredBytes that disk space on a restored snapshot before the load; null without a snapshot
  * @param aotCache whether the JVM used an AOT cache; null for a server without a JVM
+ * @param storeBytes the part of the data directory that excludes the logs, after the load and any restart; null in
+ *     reports of earlier releases
+ * @param restoredStoreBytes that part on a restored snapshot before the load; null without a snapshot
  */
 public record ServerRow(
         int round,
@@ -26,9 +29,11 @@ public record ServerRow(
         long peakBytes,
         long diskBytes,
         @Nullable Long restoredBytes,
-        @Nullable Boolean aotCache) {
-    /** Returns a copy with the restart time set. */
-    public ServerRow restarted(double millis) {
+        @Nullable Boolean aotCache,
+        @Nullable Long storeBytes,
+        @Nullable Long restoredStoreBytes) {
+    /** Returns a copy with the restart time, and with the size of the store that the restart has synced. */
+    public ServerRow restarted(double millis, long syncedStoreBytes) {
         return new ServerRow(
                 round,
                 server,
@@ -40,6 +45,8 @@ public record ServerRow(
                 peakBytes,
                 diskBytes,
                 restoredBytes,
-                aotCache);
+                aotCache,
+                syncedStoreBytes,
+                restoredStoreBytes);
     }
 }

@@ -82,6 +82,17 @@ final class Summary {
         return Double.isFinite(total) ? Optional.of(Median.of(List.of(total))) : median(title, server, metric);
     }
 
+    /**
+     * Returns the figure that the ranking uses: like {@link #overall}, but tail latencies cover all rounds together.
+     */
+    Optional<Median> pooled(String title, String server, Metric metric) {
+        if (metric != Metric.P99 && metric != Metric.P999) {
+            return overall(title, server, metric);
+        }
+        return PooledLatency.micros(rows(title, server), metric == Metric.P99 ? 99 : 99.9)
+                .map(micros -> Median.of(List.of(micros / 1e3)));
+    }
+
     List<Double> stateValues(String server, Function<ServerRow, @Nullable Double> value) {
         return states(server).stream().map(value).filter(Objects::nonNull).toList();
     }

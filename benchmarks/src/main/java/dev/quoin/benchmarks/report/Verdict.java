@@ -62,8 +62,14 @@ public final class Verdict {
         return losses;
     }
 
-    /** Returns one sentence for each server's warm figures, followed by one for each server's cold figures. */
+    /**
+     * Returns one sentence for each server's warm figures, followed by one for each server's cold figures. Returns none
+     * if the report {@linkplain Report#usesSnapshot uses a snapshot}.
+     */
     List<String> sentences() {
+        if (report.usesSnapshot()) {
+            return List.of();
+        }
         return Stream.concat(sentences(false).stream(), sentences(true).stream())
                 .toList();
     }

@@ -86,7 +86,8 @@ public record SnapshotFile(Path path) {
             }
             in.reset();
             if (Files.size(path) % BLOCK_BYTES != CHECKSUM_BYTES) {
-                throw new IOException(path + " is truncated or not a snapshot: it does not end with a checksum");
+                throw new IOException(path + " is truncated or not a snapshot: it does not end with a checksum; "
+                        + "use etcdctl snapshot save instead of a copy of member/snap/db");
             }
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             byte[] buffer = new byte[1 << 16];

@@ -100,7 +100,10 @@ class CompareSnapshotTest {
         assertThat(report.disk().getFirst().puts())
                 .isPositive()
                 .isEqualTo(report.disk().getLast().puts());
-        assertThat(out.toString()).contains("disk after the restore", "assumed rate", "assumed updates");
+        assertThat(out.toString())
+                .contains("assumed rate", "assumed updates")
+                .contains("list at a past revision, ms", "deletions, ms", "compaction of the history, ms")
+                .containsPattern("store after the restore, MiB .* 0\\.\\d\\d +0\\.\\d\\d ");
         assertThat(out + Files.readString(json)).doesNotContain(SECRET);
         assertThat(work).isEmptyDirectory();
     }

@@ -117,7 +117,7 @@ class RankingTest {
                 .anyMatch(row -> row.startsWith("restart time, ms (missing AOT caches)|"))
                 .anyMatch(row -> row.startsWith("peak memory, MiB (missing AOT caches)|"));
         assertThat(rows(withCaches(false, null))).isEqualTo(rows(run));
-        assertThat(run.states().getFirst().restarted(1).aotCache()).isFalse();
+        assertThat(run.states().getFirst().restarted(1, 1).aotCache()).isFalse();
         assertThat(List.of(HtmlReport.of(run), MarkdownReport.of(run), TerminalReport.of(run)))
                 .allSatisfy(page -> assertThat(page).contains("rocksdb ran without an AOT cache", "bin/make-cache"));
     }
@@ -143,5 +143,40 @@ class RankingTest {
     void marksSizesAfterUnequalWrites() throws IOException {
         assertThat(rows(with("\"disk\": .", "$0{\"server\": \"etcd\", \"puts\": 500},")))
                 .anyMatch(row -> row.startsWith("disk after the load, MiB (unequal writes)"));
+    }
+
+    @Test
+    void ranksStoresWithoutTheirPreallocatedLogs() throws IOException {
+        String sizes = "\"storeBytes\": %d, \"restoredStoreBytes\": %d, ";
+        Report run = with(
+                "(?s)(\"diskBytes.*)(\"diskBytes)",
+                sizes.formatted(20 << 20, 10 << 20) + "$1" + sizes.formatted(21 << 20, 10 << 20) + "$2");
+
+        assertThat(rows(run))
+                .contains(
+                        "store after the restore, MiB|tie: rocksdb, etcd|10|10|any",
+                        "store after the load, MiB|tie: rocksdb, etcd|20|21|any")
+                .noneMatch(row -> row.startsWith("disk after"));
+    }
+
+    @Test
+    void ranksWrittenBytes() throws IOException {
+        String etcd = "$0{\"round\": 1, \"server\": \"etcd\", \"puts\": %d, \"writtenBytes\": %d},";
+
+        assertThat(rows(with("\"disk\": .", etcd.formatted(1000, 2 << 20))))
+                .contains("written under load, MiB|etcd|3.00|2.00|the program etcd");
+        assertThat(rows(with("\"disk\": .", etcd.formatted(500, 2 << 20))))
+                .contains("written per put, KiB|rocksdb|3.07|4.10|--backend=rocksdb");
+    }
+
+    @Test
+    void snapshotReportHasOneVerdictAndOneP99() throws IOException {
+        Report run = JsonReport.read(JsonReport.of(withEveryTenthRound(300_000)).replace("\"put\"", "\"replay\""));
+
+        assertThat(List.of(HtmlReport.of(run), MarkdownReport.of(run), TerminalReport.of(run)))
+                .allSatisfy(page -> assertThat(page)
+                        .containsSubsequence("best candidate", "270.00", "replay, warm", "270.00")
+                        .doesNotContain("against etcd", "ratios to", "×etcd", Verdict.NOISE, "1.98"));
+        assertThat(new Verdict(run).losses(5)).isEmpty();
     }
 }

@@ -44,6 +44,7 @@ class ReportTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -205,6 +206,7 @@ class ReportTest {
                 before.settings(),
                 before.servers(),
                 slower,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -31,9 +31,11 @@ final class Samples {
                 phases,
                 List.of(
                         new ServerRow(
-                                1, "rocksdb", 300, 350.0, 0.25, 200 << 20, 190 << 20, 210 << 20, 64 << 20, null, null),
+                                1, "rocksdb", 300, 350.0, 0.25, 200 << 20, 190 << 20, 210 << 20, 64 << 20, null, null,
+                                null, null),
                         new ServerRow(
-                                1, "etcd", 400, null, 0.5, 100 << 20, 90 << 20, 110 << 20, 128 << 20, null, null)),
+                                1, "etcd", 400, null, 0.5, 100 << 20, 90 << 20, 110 << 20, 128 << 20, null, null, null,
+                                null)),
                 List.of(new CpuProfile(
                         "rocksdb, put",
                         10,
@@ -41,6 +43,7 @@ final class Samples {
                         List.of(new CpuProfile.Share("core: store", 100)),
                         List.of(new CpuProfile.Share("apply", 100)))),
                 List.of(new DiskRow(1, "rocksdb", "put", 3 << 20, 1000.0, 40.0, 2.0, false)),
+                List.of(),
                 List.of());
     }
 

@@ -139,7 +139,8 @@ class VerdictTest {
                     whole.states(),
                     whole.profiles(),
                     whole.disk(),
-                    List.of(new Failure(server, Failure.Stage.RUN)));
+                    List.of(new Failure(server, Failure.Stage.RUN)),
+                    List.of());
 
             assertThat(new Verdict(report).losses(99))
                     .singleElement()

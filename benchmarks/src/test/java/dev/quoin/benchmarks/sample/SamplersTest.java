@@ -61,6 +61,7 @@ class SamplersTest {
         bytes[bytes.length / 2] ^= 1;
         assertRejected(Files.write(file, bytes), "is damaged");
         assertRejected(Files.write(file, Arrays.copyOf(bytes, 5000)), "is truncated");
+        assertRejected(Files.write(file, Arrays.copyOf(bytes, bytes.length - 32)), "etcdctl snapshot save");
         assertRejected(Files.writeString(file, ""), "not a snapshot");
         assertRejected(Files.writeString(file, "QSEA"), "is encrypted");
         assertRejected(directory, "not a regular file");
