@@ -370,6 +370,10 @@ final class RaftDriver {
         return node.role() == Role.LEADER ? Math.min(local, node.minMatch()) : local;
     }
 
+    long lastIndex() {
+        return node.lastIndex();
+    }
+
     /** Returns true if this leader has deferred sending its commit index to some follower. */
     boolean hasDeferredCommit() {
         return node.hasDeferredCommit();

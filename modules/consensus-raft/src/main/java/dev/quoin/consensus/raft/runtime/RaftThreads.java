@@ -103,6 +103,7 @@ final class RaftThreads {
     private final BoundedInbox<Request> requests;
     private @Nullable RaftDriver driver;
     private final HeartbeatMeter heartbeats;
+    private final CommitDelay commitDelay;
     private boolean ticksSlowly;
     private Agent.@Nullable Timer commitFlushTimer;
     private volatile boolean started;
@@ -128,6 +129,7 @@ final class RaftThreads {
         this.stage = new SnapshotStage(context.stateMachine(), spool);
         this.ownId = context.identity().memberId();
         this.heartbeats = new HeartbeatMeter(host, tickNanos());
+        this.commitDelay = new CommitDelay(commitDelayNanos());
         // Without peers, the transport's thread saves no hand-off, and a thread of the host collects larger batches.
         raft = startsAlone(context)
                 ? host.startAgent("raft", RAFT_INBOX, (CostlyBatchEnd) this::endRound)
@@ -420,6 +422,11 @@ final class RaftThreads {
         RaftDriver running = driver;
         if (running != null) {
             running.round();
+            commitDelay.observe(running.lastIndex(), running.hasDeferredCommit(), work.now());
+            if (running.hasDeferredCommit() && !commitDelay.isWorthwhile()) {
+                running.flushCommit();
+                running.round();
+            }
             if (tuning.uncacheSettled()) {
                 log.uncache(running.settledIndex());
             }
@@ -434,7 +441,7 @@ final class RaftThreads {
     private void scheduleCommitFlush(boolean needed) {
         Agent.Timer pending = commitFlushTimer;
         if (needed && pending == null) {
-            commitFlushTimer = raft.schedule(1000L * tuning.commitDelayMicros(), () -> {
+            commitFlushTimer = raft.schedule(commitDelayNanos(), () -> {
                 commitFlushTimer = null;
                 withDriver(RaftDriver::flushCommit, () -> {});
             });
@@ -468,6 +475,10 @@ final class RaftThreads {
 
     private static void stopped(Completion<Long> read) {
         read.failed(new ClusterException(Reason.STOPPED, "the member is not running"));
+    }
+
+    private long commitDelayNanos() {
+        return TimeUnit.MICROSECONDS.toNanos(tuning.commitDelayMicros());
     }
 
     private long tickNanos() {

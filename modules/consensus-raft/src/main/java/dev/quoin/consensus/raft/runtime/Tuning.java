@@ -11,8 +11,8 @@ import dev.quoin.api.host.Knobs;
  * @param spareMessages omits responses to appends that carry only the commit index. In a three-member cluster, it also
  *     counts a follower's read request as a confirmation of the leader. Saves messages but adds cases to the algorithm
  * @param commitDelayMicros how long the leader may delay a commit index so that it can be sent with the next entries.
- *     The leader delays the index only if no request waits for it. Saves messages but delays watches on followers by up
- *     to this time
+ *     The leader delays the index only if no request waits for it, and if {@link CommitDelay} expects entries soon.
+ *     Saves messages under load, but then delays watches on followers by up to this time
  * @param slowTicksAlone reduces ticks to one per election timeout if the leader has no followers. Lowers idle cost, but
  *     timeouts may fire up to one election timeout late
  * @param uncacheSettled evicts entries from the cache once they are applied and fully replicated. Reduces GC copying
