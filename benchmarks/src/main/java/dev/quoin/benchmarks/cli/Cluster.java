@@ -123,6 +123,12 @@ final class Cluster implements Callable<Integer> {
                     + "alternate with each --turn (default: all)")
     List<Route> routes = List.of();
 
+    @Option(
+            names = "--watch-on",
+            paramLabel = "ROUTE",
+            description = "the members that serve the watches: all, leader or follower (default: all)")
+    Route watchRoute = Route.ALL;
+
     @Option(names = "--compact-every", description = "compaction interval; 0 for none (default: 5m)")
     Duration compactEvery = Duration.ofMinutes(5);
 
@@ -248,6 +254,7 @@ final class Cluster implements Callable<Integer> {
                 routes.size() == 1 || (routes.size() > 1 && turn.isPositive()),
                 "--through needs one route, or several and --turn");
         require(members > 1 || !routes.contains(Route.FOLLOWER), "--through follower needs --members 3");
+        require(members > 1 || watchRoute != Route.FOLLOWER, "--watch-on follower needs --members 3");
         boolean incompressible = values.equals("incompressible");
         require(
                 incompressible || values.equals("recorded"),
@@ -267,6 +274,7 @@ final class Cluster implements Callable<Integer> {
                 turn,
                 together,
                 routes,
+                watchRoute,
                 compactEvery,
                 listEvery,
                 pageSize,

@@ -32,7 +32,8 @@ public final class BackgroundLoad implements AutoCloseable {
         Loader loader = new Loader(pods.state, pods.rates, connections.getFirst(), Loader.MAX_PENDING);
         loader.heartbeats(pods.rates.nodes(), pods.rates.nodes());
         traffic = new Traffic(timing, pods.rates, pods.state, connections, loader.revision());
-        ticks = onLoop(() -> traffic.start(connections.subList(0, Traffic.API_SERVERS)));
+        List<GrpcConnection> apiServers = connections.subList(0, Traffic.API_SERVERS);
+        ticks = onLoop(() -> traffic.start(apiServers, apiServers));
         Thread.sleep(timing.warmUp());
     }
 

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** The members that receive the writes and gets. */
+/** The members that receive the writes and gets, or the watches. */
 public enum Route {
     ALL,
     LEADER,
@@ -31,7 +31,7 @@ public enum Route {
         throw new IOException("no member is a " + this);
     }
 
-    /** Returns the value of {@code --through}. */
+    /** Returns the value of {@code --through} or {@code --watch-on}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

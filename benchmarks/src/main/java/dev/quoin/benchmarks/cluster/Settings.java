@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param turn how long a server gets the load while the others wait, if several run at once
  * @param together whether all servers get the load at the same time; with turns, only during the warm-up
  * @param routes the routes of successive turns
+ * @param watchRoute the members that serve the watches, chosen before the warm-up
  * @param compactEvery the compaction interval, or zero for no compactions
  * @param listEvery the interval between full lists, or zero for no lists
  * @param prefix the command that runs each member, or an empty list
@@ -33,6 +34,7 @@ public record Settings(
         Duration turn,
         boolean together,
         List<Route> routes,
+        Route watchRoute,
         Duration compactEvery,
         Duration listEvery,
         int pageSize,

@@ -112,9 +112,11 @@ final class Traffic {
      * Starts the load, which runs until the returned future is canceled. The future ends early only after a bug.
      *
      * @param route the connections of the API servers that send writes and gets
+     * @param watched the connections that share the watches of all API servers
      */
-    Future<?> start(List<GrpcConnection> route) {
-        for (GrpcConnection connection : apiServers) {
+    Future<?> start(List<GrpcConnection> route, List<GrpcConnection> watched) {
+        for (int i = 0; i < API_SERVERS; i++) {
+            GrpcConnection connection = watched.get(i % watched.size());
             connection.start(new WatchStream(
                     revision + 1, event -> watchDelays.received(event, schedule.now()), error -> fail(error, 1)));
         }

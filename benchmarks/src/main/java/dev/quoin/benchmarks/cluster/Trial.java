@@ -136,6 +136,7 @@ public final class Trial implements AutoCloseable {
 
     void prepare() throws InterruptedException {
         try {
+            figures.put("start CPU per member, s", servers.cpuNanos() / 1e9 / settings.members());
             connect(process.addresses());
             loaded = load(new ClusterState(Recording.read(), rates, settings.incompressible()));
         } catch (IOException e) {
@@ -244,7 +245,8 @@ public final class Trial implements AutoCloseable {
         Usage before = paused;
         if (before == null) {
             progress.accept("warming up");
-            return onLoop(() -> traffic.start(targets));
+            List<GrpcConnection> watched = settings.watchRoute().select(connections.subList(0, Traffic.API_SERVERS));
+            return onLoop(() -> traffic.start(targets, watched));
         }
         waiting = totalUsage(traffic).minus(before).at(0);
         return onLoop(() -> traffic.resume(targets));

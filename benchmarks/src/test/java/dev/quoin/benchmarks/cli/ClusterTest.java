@@ -59,6 +59,7 @@ class ClusterTest {
                         "longest full list, s",
                         "wake-ups per write, all members",
                         "longest compaction, s",
+                        "start CPU per member, s",
                         "CPU per write, all members, µs",
                         "disk use per member, MiB");
         assertThat(out.toString().contains("excluded CPU between turns")).isEqualTo(inTurns);
@@ -72,7 +73,7 @@ class ClusterTest {
 
         int code = run("--compare etcd=" + peers + ",other=" + peers + " --members 3 --nodes 100 --pods 100 "
                 + "--compact-every 0 --list-every 0 --together --warmup 1s --turn 1s --through leader,follower "
-                + "--duration 4s --rounds 1 --work-dir " + directory);
+                + "--watch-on follower --duration 4s --rounds 1 --work-dir " + directory);
 
         assertThat(code).as("%s%s", err, out).isZero();
         assertThat(out.toString())
@@ -89,6 +90,7 @@ class ClusterTest {
                 "--capacity --nodes 0 | --nodes must be from 100 to 200000",
                 "--turn 10ms          | --turn must be at least 1s and below 24h, and cannot be combined with --capacity",
                 "--through follower   | --through follower needs --members 3",
+                "--watch-on follower  | --watch-on follower needs --members 3",
                 "--through all,leader | --through needs one route, or several and --turn",
                 "--database a         | --database is LABEL=DIR, not a",
                 "--duration 0         | --duration must be at least 1s and below 24h",
