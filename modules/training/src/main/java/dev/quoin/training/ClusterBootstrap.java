@@ -85,6 +85,8 @@ record ClusterBootstrap(
                 // Favor the recorded member in the election, because only the first leader runs the code that sets the
                 // cluster version.
                 "--election-timeout=" + (index == 0 ? 1000 : 20_000),
+                // kubeadm enables this check.
+                "--feature-gates=InitialCorruptCheck=true",
                 // The training removes members so soon after startup that the strict check would reject the removal.
                 "--strict-reconfig-check=false");
     }

@@ -23,33 +23,45 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Mutual TLS for the training cluster, with one temporary, self-signed RSA certificate in every role. The members do
- * not use {@code --auto-tls}, because that would train the generation of certificates and omit their verification. This
- * class needs the libraries in {@code plugins/tls}.
+ * Mutual TLS for the training cluster, with one temporary RSA certificate in every role. A CA signs it, because a
+ * member builds no certification path for a certificate that it trusts directly. The members do not use
+ * {@code --auto-tls}, because that would train the generation of certificates and omit their verification. This class
+ * needs the libraries in {@code plugins/tls}.
  */
-record Tls(Path certificate, Path key, SslContext client) {
-    /** Writes a new key and its certificate to a new directory. */
+record Tls(Path ca, Path certificate, Path key, SslContext client) {
+    private static final X500Name CA_NAME = new X500Name("CN=training-ca");
+
+    /** Writes a new key, its certificate and the CA's certificate to a new directory. */
     static Tls create(Path directory) throws IOException {
-        Path certificate = Files.createDirectory(directory).resolve("training.crt");
+        Path ca = Files.createDirectory(directory).resolve("ca.crt");
+        Path certificate = directory.resolve("training.crt");
         Path key = directory.resolve("training.key");
         KeyPair pair;
+        X509Certificate root;
         X509Certificate signed;
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);
+            KeyPair issuer = generator.generateKeyPair();
             pair = generator.generateKeyPair();
-            signed = new JcaX509CertificateConverter().getCertificate(selfSigned(pair));
+            root = issue(issuer, issuer);
+            signed = issue(pair, issuer);
+            write(ca, root);
             write(certificate, signed);
             write(key, pair.getPrivate());
         } catch (GeneralSecurityException | OperatorCreationException e) {
@@ -57,7 +69,7 @@ record Tls(Path certificate, Path key, SslContext client) {
         }
         SslContext client = SslContextBuilder.forClient()
                 .sslProvider(SslProvider.JDK)
-                .trustManager(signed)
+                .trustManager(root)
                 .keyManager(pair.getPrivate(), signed)
                 .applicationProtocolConfig(new ApplicationProtocolConfig(
                         ApplicationProtocolConfig.Protocol.ALPN,
@@ -65,7 +77,7 @@ record Tls(Path certificate, Path key, SslContext client) {
                         ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
                         ApplicationProtocolNames.HTTP_2))
                 .build();
-        return new Tls(certificate, key, client);
+        return new Tls(ca, certificate, key, client);
     }
 
     /** Returns the flags that make a member require this certificate from clients and peers. */
@@ -74,14 +86,14 @@ record Tls(Path certificate, Path key, SslContext client) {
                 .flatMap(side -> Stream.of(
                         side + "cert-file=" + certificate,
                         side + "key-file=" + key,
-                        side + "trusted-ca-file=" + certificate,
+                        side + "trusted-ca-file=" + ca,
                         side + "client-cert-auth"))
                 .toList();
     }
 
-    /** Returns the flags that make quoinctl present and trust this certificate. */
+    /** Returns the flags that make quoinctl present this certificate and trust its CA. */
     List<String> clientFlags() {
-        return List.of("--cert=" + certificate, "--key=" + key, "--cacert=" + certificate);
+        return List.of("--cert=" + certificate, "--key=" + key, "--cacert=" + ca);
     }
 
     /** Returns the TLS handler for a client's connection to a port. */
@@ -89,22 +101,39 @@ record Tls(Path certificate, Path key, SslContext client) {
         return client.newHandler(channel.alloc(), Member.HOST, port);
     }
 
-    private static X509CertificateHolder selfSigned(KeyPair pair) throws IOException, OperatorCreationException {
-        X500Name name = new X500Name("CN=training");
+    /** Returns a certificate with the extensions that kubeadm sets. It is a CA's if the subject is the issuer. */
+    private static X509Certificate issue(KeyPair subject, KeyPair issuer)
+            throws IOException, GeneralSecurityException, OperatorCreationException {
+        boolean isCa = subject.equals(issuer);
         Instant now = Instant.now();
-        return new JcaX509v3CertificateBuilder(
-                        name,
-                        BigInteger.ONE,
+        JcaX509ExtensionUtils keyIds = new JcaX509ExtensionUtils();
+        int usage = KeyUsage.digitalSignature | KeyUsage.keyEncipherment | (isCa ? KeyUsage.keyCertSign : 0);
+        X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                        CA_NAME,
+                        isCa ? BigInteger.ONE : BigInteger.TWO,
                         Date.from(now.minus(Duration.ofDays(1))),
                         Date.from(now.plus(Duration.ofDays(1))),
-                        name,
-                        pair.getPublic())
-                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
-                .addExtension(
-                        Extension.subjectAlternativeName,
-                        false,
-                        new GeneralNames(new GeneralName(GeneralName.iPAddress, Member.HOST)))
-                .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate()));
+                        isCa ? CA_NAME : new X500Name("CN=training"),
+                        subject.getPublic())
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(isCa))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(usage));
+        if (isCa) {
+            builder.addExtension(
+                    Extension.subjectKeyIdentifier, false, keyIds.createSubjectKeyIdentifier(subject.getPublic()));
+        } else {
+            KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+            GeneralName[] names = {
+                new GeneralName(GeneralName.dNSName, "localhost"), new GeneralName(GeneralName.iPAddress, Member.HOST)
+            };
+            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+                    .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
+                    .addExtension(
+                            Extension.authorityKeyIdentifier,
+                            false,
+                            keyIds.createAuthorityKeyIdentifier(issuer.getPublic()));
+        }
+        return new JcaX509CertificateConverter()
+                .getCertificate(builder.build(new JcaContentSignerBuilder("SHA256withRSA").build(issuer.getPrivate())));
     }
 
     private static void write(Path file, Object content) throws IOException {

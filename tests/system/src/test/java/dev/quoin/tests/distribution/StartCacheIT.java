@@ -57,6 +57,21 @@ class StartCacheIT {
                 .contains("shared objects file");
     }
 
+    /** A member loads these classes only for a certificate that a CA has signed, and before it can join its peers. */
+    @Test
+    void certificationPathClassesComeFromAotCache() throws Exception {
+        Path log = directory.resolve("node.log");
+        RunningNode.start(loggingClasses(tree.command("--data-dir=" + directory.resolve("data")), log))
+                .close();
+
+        // The JVM loads all JDK classes of the cache at startup, even if the member does not use them.
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.contains(" sun.security.provider.certpath.SunCertPathBuilder "))
+                .singleElement()
+                .asString()
+                .contains("shared objects file");
+    }
+
     /** The JDK constructs every declared provider when TLS starts, and the cache would hold their classes. */
     @Test
     void tlsPluginDeclaresNoSecurityProvider() {

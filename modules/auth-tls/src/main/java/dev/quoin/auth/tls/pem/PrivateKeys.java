@@ -3,11 +3,14 @@ package dev.quoin.auth.tls.pem;
 import dev.quoin.api.support.PemBlock;
 import dev.quoin.auth.tls.config.Side.NamedFile;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +44,9 @@ public final class PrivateKeys {
             throw new BadFileException(file, "tls: failed to parse private key: it is encrypted");
         }
         PrivateKey key = parse(file, block, owner);
-        requireFits(file, key, owner);
+        if (!isRsaPair(key, owner)) {
+            requireFits(file, key, owner);
+        }
         return key;
     }
 
@@ -95,6 +100,31 @@ public final class PrivateKeys {
             }
             default -> PrivateKeyInfo.getInstance(block.bytes());
         };
+    }
+
+    /**
+     * Returns true if the numbers of an RSA key prove that it signs for the public key (RFC 8017, section 3.2). A test
+     * signature is much slower, because the JVM has not compiled the arithmetic yet when a member starts.
+     */
+    private static boolean isRsaPair(PrivateKey key, PublicKey owner) {
+        if (!(key instanceof RSAPrivateCrtKey rsa
+                && owner instanceof RSAPublicKey certified
+                && owner.getAlgorithm().equals("RSA"))) {
+            return false;
+        }
+        BigInteger p = rsa.getPrimeP();
+        BigInteger q = rsa.getPrimeQ();
+        BigInteger e = certified.getPublicExponent();
+        return rsa.getModulus().equals(certified.getModulus())
+                && rsa.getPublicExponent().equals(e)
+                && p.multiply(q).equals(certified.getModulus())
+                && areInverses(e, rsa.getPrimeExponentP(), p.subtract(BigInteger.ONE))
+                && areInverses(e, rsa.getPrimeExponentQ(), q.subtract(BigInteger.ONE))
+                && areInverses(q, rsa.getCrtCoefficient(), p);
+    }
+
+    private static boolean areInverses(BigInteger one, BigInteger other, BigInteger modulus) {
+        return modulus.signum() > 0 && one.multiply(other).mod(modulus).equals(BigInteger.ONE);
     }
 
     private static void requireFits(NamedFile file, PrivateKey key, PublicKey owner) throws BadFileException {

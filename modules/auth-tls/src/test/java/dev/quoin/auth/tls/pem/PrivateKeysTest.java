@@ -12,7 +12,10 @@ import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +83,26 @@ final class PrivateKeysTest {
                     PrivateKeys.read(FILE, pem("EC PRIVATE KEY", key.getEncoded()), pair.getPublic());
             assertThat(read.getS()).isEqualTo(bare.getKey());
         }
+    }
+
+    @Test
+    void refusesAnotherRsaKey() throws Exception {
+        byte[] file = pem("RSA PRIVATE KEY", inner(pair("RSA")));
+        assertThatThrownBy(() -> PrivateKeys.read(FILE, file, pair("RSA").getPublic()))
+                .hasMessage("a.key (--key-file): tls: private key does not match public key");
+    }
+
+    /** The positions are those of the public exponent, the primes, their exponents and the coefficient in PKCS #1. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4, 5, 6, 7, 8})
+    void refusesDamagedRsaKeyWithMatchingModulus(int position) throws Exception {
+        KeyPair pair = pair("RSA");
+        ASN1Encodable[] numbers = ASN1Sequence.getInstance(inner(pair)).toArray();
+        numbers[position] = new ASN1Integer(
+                ASN1Integer.getInstance(numbers[position]).getValue().flipBit(1));
+        byte[] file = pem("RSA PRIVATE KEY", new DERSequence(numbers).getEncoded());
+        assertThatThrownBy(() -> PrivateKeys.read(FILE, file, pair.getPublic()))
+                .hasMessage("a.key (--key-file): tls: private key does not match public key");
     }
 
     @Test
