@@ -193,6 +193,28 @@ class ArchiveIT {
         }
     }
 
+    @Test
+    void everyBackendUsesTheStartCache() throws Exception {
+        assertStartsFromCache(home, "rocksdb", "lmdb", "mapdb");
+    }
+
+    @Test
+    void backendsShareTheStartCacheOfADistributionWithoutRocksdb() throws Exception {
+        assertStartsFromCache(
+                assemble("two", "backend-lmdb,backend-mapdb,consensus-raft,transport-http"), "lmdb", "mapdb");
+    }
+
+    private void assertStartsFromCache(Path distribution, String... backends) throws Exception {
+        for (String backend : backends) {
+            List<String> command = List.of(distribution.resolve("bin/quoin").toString(), "--backend=" + backend);
+            try (Served node = Served.start(command, "--data-dir=" + folder.resolve(backend))) {
+                assertThat(node.ask("/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"MQ==\"}"))
+                        .contains("\"revision\":\"2\"");
+                assertThat(node.usesCache()).as(backend).isTrue();
+            }
+        }
+    }
+
     private static String plugins(Path distribution) throws IOException, InterruptedException {
         return Shell.run(distribution.resolve("bin/quoin").toString(), "plugins", "--json");
     }

@@ -6,6 +6,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,11 @@ final class Served implements AutoCloseable {
         }
         return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString())
                 .body();
+    }
+
+    /** Returns true if the JVM has mapped an AOT cache, which it does only if the cache is valid. */
+    boolean usesCache() throws IOException {
+        return Files.readString(Path.of("/proc/" + process.pid() + "/maps")).contains(".aot\n");
     }
 
     String address() {

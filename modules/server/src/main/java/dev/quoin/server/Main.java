@@ -14,6 +14,7 @@ import dev.quoin.server.node.ConfigCommand;
 import dev.quoin.server.node.NodeProcess;
 import dev.quoin.server.node.RecoverLogCommand;
 import dev.quoin.server.node.StartSettings;
+import dev.quoin.server.plugin.BackendTraining;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.plugin.PluginDirectories;
 import dev.quoin.server.plugin.PluginWarnings;
@@ -54,6 +55,11 @@ public final class Main {
         NativeText.check(arguments, System.getenv());
         Path home = Path.of(System.getProperty("quoin.home", "."));
         PluginCatalog plugins = PluginCatalog.open(home, PluginCatalog.names(System.getProperty("quoin.boot", "")));
+        // The launcher keeps these selected plugins off the module path, so that the AOT cache stays valid.
+        for (String name : PluginCatalog.names(System.getProperty("quoin.layers", ""))) {
+            plugins.load(name);
+            BackendTraining.runIfRecording(plugins, name);
+        }
         if (!arguments.isEmpty()
                 && command(arguments.getFirst(), arguments.subList(1, arguments.size()), plugins, home)) {
             return;

@@ -93,13 +93,14 @@ record ClusterBootstrap(
 
     /**
      * Returns the environment variables for the recorded member. They enable the GC log, so that the training can see
-     * when the member releases memory.
+     * when the member releases memory, and name a directory in which the member runs the other backends.
      */
-    private static Map<String, String> recorded() {
+    private Map<String, String> recorded() {
         Map<String, String> given = System.getenv();
         String options = given.getOrDefault("QUOIN_JAVA_OPTS", given.getOrDefault("JAVA_OPTS", ""));
         Map<String, String> variables = new HashMap<>(Workspace.RECORD);
         variables.put("QUOIN_JAVA_OPTS", options + " -Xlog:gc");
+        variables.put("_QUOIN_TRAINING_STORES", work.newFolder().toString());
         return variables;
     }
 

@@ -47,7 +47,7 @@ class LauncherTest {
         command.addAll(List.of(arguments));
         ProcessBuilder shell = new ProcessBuilder(command).redirectErrorStream(true);
         shell.environment().clear();
-        shell.environment().putAll(Map.of("home", dir.toString(), "system", dir.toString()));
+        shell.environment().putAll(Map.of("home", dir.toString(), "system", dir.toString(), "role", "member"));
         shell.environment().put("launcher", PARTS.toString());
         shell.environment().putAll(variables);
         Process process = shell.start();
@@ -299,6 +299,43 @@ class LauncherTest {
                 run("choose memory jars given-options plugin-files module-path java-options", "\"$*\"", variables);
         assertThat(java).contains("-XX:AOTCache=", "-XX:-AOTAdapterCaching");
         assertThat(java.contains("Tier0ProfileDelayFactor")).isEqualTo(given);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // default backend, selected backend, caches, role, QUOIN_MAKE_CACHE, cache, backends in layers
+        "rocksdb, rocksdb, rocksdb, member, '', rocksdb, ''",
+        "rocksdb, lmdb, rocksdb, member, '', rocksdb, lmdb",
+        "rocksdb, '\"mapdb\" ', rocksdb, member, '', rocksdb, mapdb",
+        "lmdb, mapdb, lmdb, member, '', lmdb, mapdb",
+        "rocksdb, lmdb, rocksdb lmdb, member, '', lmdb, ''",
+        "rocksdb, lmdb, mapdb, member, '', lmdb, ''",
+        "rocksdb, lmdb, rocksdb, tool, '', lmdb, ''",
+        "rocksdb, lmdb, rocksdb, member, create, lmdb, ''",
+        "rocksdb, rocksdb, rocksdb, member, record, rocksdb, 'lmdb,mapdb'",
+    })
+    void backendWithoutCacheUsesThatOfDefaultBackend(
+            String usual, String selected, String caches, String role, String making, String cache, String layers)
+            throws Exception {
+        write("lib/defaults", "backend=" + usual + "\nconsensus=raft\n");
+        write("lib/shipped-plugins", "raft\nrocksdb\nlmdb\nmapdb\n");
+        write("lib/jvm.options", "");
+        for (String name : List.of("raft", "rocksdb", "lmdb", "mapdb")) {
+            write("plugins/" + name + "/native/library", "");
+        }
+        for (String name : caches.split(" ")) {
+            write("lib/aot/raft+" + name + ".aot", "");
+        }
+
+        String printed = run(
+                "choose jars given-options plugin-files module-path",
+                "\"$cache;$boot;$layers;$native\"",
+                Map.of("command", "", "role", role, "QUOIN_MAKE_CACHE", making),
+                "--backend=" + selected);
+
+        assertThat(printed)
+                .startsWith("raft+" + cache + ";raft," + cache + ";" + layers + ";")
+                .contains("plugins/" + selected.replaceAll("\\W", "") + "/native");
     }
 
     @ParameterizedTest

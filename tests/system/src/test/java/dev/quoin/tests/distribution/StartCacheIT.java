@@ -23,6 +23,9 @@ class StartCacheIT {
      */
     private static final int MAX_FROM_JARS = 10;
 
+    /** The limit for a backend in a module layer, which the training runs only briefly. */
+    private static final int MAX_FROM_JARS_WITH_LAYER = 50;
+
     @TempDir
     private Path directory;
 
@@ -42,6 +45,26 @@ class StartCacheIT {
         assertThat(fromJars(ofNode)).hasSizeLessThanOrEqualTo(MAX_FROM_JARS);
         assertThat(Files.readAllLines(ofNode)).noneMatch(line -> line.contains("org.bouncycastle.jcajce.provider."));
         assertThat(fromJars(ofClient)).hasSizeLessThanOrEqualTo(MAX_FROM_JARS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lmdb", "mapdb"})
+    @Tag("gate")
+    void otherBackendsStartFromTheSameCache(String backend) throws Exception {
+        Path log = directory.resolve("node.log");
+        ProcessBuilder start = tree.command("--data-dir=" + directory.resolve("data"), "--backend=" + backend);
+        try (RunningNode node = RunningNode.start(loggingClasses(start, log))) {
+            ProcessBuilder put =
+                    script("quoinctl", "--endpoints=" + node.address(), "--command-timeout=60s", "put", "a", "1");
+            assertThat(Outcome.of(put).output()).isEqualTo("OK\n");
+        }
+
+        assertThat(fromJars(log).size()).isLessThanOrEqualTo(MAX_FROM_JARS_WITH_LAYER);
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.matches(".* dev\\.quoin\\.backend\\." + backend + "\\.\\w+BackendProvider .*"))
+                .singleElement()
+                .asString()
+                .contains("shared objects file");
     }
 
     @Test
