@@ -28,7 +28,8 @@ public final class DefaultDataDirectory {
      * Returns the directory that holds the member. The program's name decides only if neither does. Writes nothing.
      *
      * @param calledAsEtcd whether the program was started as {@code etcd} or {@code etcdutl}
-     * @throws ConfigException if both directories hold a member
+     * @throws ConfigException if both directories hold a member, or if only the content of an unreadable one could
+     *     decide
      */
     public static Path choose(String name, boolean calledAsEtcd) {
         Path ours = Path.of(name + OURS);
@@ -44,14 +45,18 @@ public final class DefaultDataDirectory {
             throw new ConfigException("cannot access data directory " + ours + ": " + e);
         }
         boolean exists = Files.exists(ours, LinkOption.NOFOLLOW_LINKS);
-        if (mayHoldMember(ours)) {
+        if (holdsMember(ours) || isUnreadable(ours)) {
             if (holdsMember(etcds)) {
                 throw new ConfigException("both " + ours + " and " + etcds
                         + " may hold a member, and either may be newer: set --data-dir, or move one of them away");
             }
             return ours;
         }
-        if (mayHoldMember(etcds) || (calledAsEtcd && Files.exists(etcds.resolve("member/snap/db")))) {
+        if (isUnreadable(etcds)) {
+            throw new ConfigException(
+                    etcds + " cannot be read, and may hold a member: set --data-dir, or change its owner");
+        }
+        if (holdsMember(etcds) || (calledAsEtcd && Files.exists(etcds.resolve("member/snap/db")))) {
             return etcds;
         }
         // An empty directory may be a volume.
@@ -59,8 +64,9 @@ public final class DefaultDataDirectory {
     }
 
     /** An unreadable directory, or a link to a volume that is not mounted, may hide a member. */
-    private static boolean mayHoldMember(Path path) {
-        return holdsMember(path) || (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isReadable(path));
+    private static boolean isUnreadable(Path path) {
+        return Stream.of(path, path.resolve("member"))
+                .anyMatch(one -> Files.exists(one, LinkOption.NOFOLLOW_LINKS) && !Files.isReadable(one));
     }
 
     /** Returns true also for a member that is damaged or unfinished, which a new cluster must not hide either. */

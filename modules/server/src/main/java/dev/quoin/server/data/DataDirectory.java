@@ -105,10 +105,10 @@ public final class DataDirectory implements AutoCloseable {
      * Checks a directory without an identity, before its member founds a cluster. A joining member needs no such check,
      * because it gets the data from its peers.
      *
-     * @throws ConfigException if the directory is one level above or below the data directory of a member
+     * @throws ConfigException if the directory is above or below the data directory of a member
      */
     public static void requireNoMisplacedMember(Path path) {
-        ForeignFiles.requireNoMisplacedMember(path);
+        MisplacedMembers.refuse(path);
     }
 
     /**

@@ -37,9 +37,6 @@ final class ForeignFiles {
             "forced",
             "quota");
 
-    /** Matches the log segments of Quoin and of etcd. */
-    private static final Pattern LOG_SEGMENT = Pattern.compile("\\p{XDigit}{16}-\\p{XDigit}{16}\\.(log|wal)");
-
     private ForeignFiles() {}
 
     static void check(Path path) {
@@ -84,64 +81,6 @@ final class ForeignFiles {
         warn(path, others);
     }
 
-    /**
-     * Refuses a directory that holds a member's files in another place, or that is Debian's {@code default} below one.
-     */
-    static void requireNoMisplacedMember(Path path) {
-        try {
-            List<String> names = names(path);
-            // After a repair, the member joins its cluster.
-            if (names.stream().anyMatch(DamagedFiles::isKept)) {
-                return;
-            }
-            if (path.endsWith(DataDirectory.MEMBER) && isMember(path)) {
-                throw misplaced(path, path, path.resolve("..").normalize());
-            }
-            if (isMember(path)) {
-                throw wouldHide(
-                        path,
-                        "it holds the content of a directory named member: move that into "
-                                + path.resolve(DataDirectory.MEMBER));
-            }
-            if (names.stream().anyMatch(name -> LOG_SEGMENT.matcher(name).matches())) {
-                throw wouldHide(path, "it holds a member's log: check --data-dir and --wal-dir");
-            }
-            Path above = path.toAbsolutePath().normalize().getParent();
-            if (above != null && path.endsWith("default") && isMember(above.resolve(DataDirectory.MEMBER))) {
-                throw misplaced(path, above.resolve(DataDirectory.MEMBER), above);
-            }
-            for (String name : names) {
-                Path member = path.resolve(name).resolve(DataDirectory.MEMBER);
-                if (!name.startsWith(".") && isMember(member)) {
-                    throw misplaced(path, member, path.resolve(name));
-                }
-                Path inside = path.resolve(name);
-                if (!name.startsWith(".")
-                        && !HARMLESS.contains(name)
-                        && Files.isDirectory(inside)
-                        && !Files.isExecutable(inside)) {
-                    throw wouldHide(
-                            path, inside + " cannot be read, and may hold a member: change its owner, or move it away");
-                }
-            }
-        } catch (IOException e) {
-            throw DurableDirectories.cannotAccess(path, e);
-        }
-    }
-
-    private static boolean isMember(Path directory) {
-        return Files.exists(directory.resolve(DataDirectory.IDENTITY)) || Files.exists(directory.resolve("snap/db"));
-    }
-
-    private static ConfigException wouldHide(Path path, String reason) {
-        return new ConfigException("data directory " + path + " would start an empty cluster, although " + reason);
-    }
-
-    private static ConfigException misplaced(Path path, Path member, Path intended) {
-        return new ConfigException("data directory " + path + " would start an empty cluster, although " + member
-                + " holds a member's data: set --data-dir=" + intended + ", or move that data away");
-    }
-
     /** Returns true if the file may exist in a data or log directory that has no member yet. */
     static boolean mayPrecedeMember(Path file) {
         String name = String.valueOf(file.getFileName());
@@ -172,7 +111,7 @@ final class ForeignFiles {
         return true;
     }
 
-    private static List<String> names(Path directory) throws IOException {
+    static List<String> names(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return List.of();
         }

@@ -108,12 +108,12 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
      * @throws ConfigException if they hold data that a new member would hide or replay
      */
     static void requireNoFormerMember(NodeOptions options) {
-        if (!options.joining().existing()) {
-            DataDirectory.requireNoMisplacedMember(options.identity().dataDir());
-        }
         Path log = options.identity().walDir();
         if (log != null && Files.isDirectory(log)) {
             requireNoFormerLog(options, log);
+        }
+        if (!options.joining().existing()) {
+            DataDirectory.requireNoMisplacedMember(options.identity().dataDir());
         }
     }
 

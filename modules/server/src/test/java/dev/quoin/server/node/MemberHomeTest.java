@@ -100,10 +100,11 @@ class MemberHomeTest {
         open("--initial-cluster-state=existing");
     }
 
-    @Test
-    void joinsButDoesNotFoundBelowAnotherMember() {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "default.etcd", "m1.quoin"})
+    void joinsButDoesNotFoundBelowAnotherMember(String name) {
         open(false);
-        Path below = dir.resolve("default");
+        Path below = dir.resolve(name);
 
         assertThatThrownBy(() -> open(below, "--initial-cluster-state=new"))
                 .hasMessageContaining("set --data-dir=" + dir + ",");
@@ -124,6 +125,10 @@ class MemberHomeTest {
             strings = {
                 "identity",
                 "snap/db",
+                "data/snap/db",
+                "etcd/data/member/identity",
+                "member-0/member/identity",
+                "wal/0000000000000000-0000000000000001.log",
                 "0000000000000000-0000000000000001.log",
                 "0000000000000000-0000000000000000.wal"
             })
@@ -132,6 +137,17 @@ class MemberHomeTest {
         Files.createFile(dir.resolve(file));
 
         assertThatThrownBy(() -> open(false)).hasMessageContaining("would start an empty cluster");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"certs/identity", "member.old/snap/db", ".snapshot/daily/member/identity"})
+    void foundsClusterBesideOtherFiles(String file) throws IOException {
+        Files.createDirectories(dir.resolve(file).getParent());
+        Files.createFile(dir.resolve(file));
+
+        open(false);
+
+        assertThat(dir.resolve("member/identity")).exists();
     }
 
     private Path createDatabase(String content) throws IOException {

@@ -116,7 +116,7 @@ class ChartIT {
                 "--set=extraPorts[0].name=redis,extraPorts[0].containerPort=6379");
         assertThat(Manifest.documents(rendered).toString())
                 .contains(
-                        "tls.key}, {name=QUOIN_LDAP_CA_FILE, value=/ldap/ca.crt}], command=[quoin,",
+                        "value=5s}, {name=QUOIN_LDAP_CA_FILE, value=/ldap/ca.crt}], command=[quoin,",
                         "quoin-tls}}, {name=ldap, secret={secretName=ca}}]",
                         "readOnly=true}, {mountPath=/ldap, name=ldap}]",
                         "2381}, {containerPort=6379, name=redis}]",
