@@ -116,7 +116,7 @@
     <mapdb-collections.version>10.4.0</mapdb-collections.version>
     <mapdb-guava.version>33.6.0-jre</mapdb-guava.version>
     <failureaccess.version>1.0.3</failureaccess.version>
-    <rocksdb.version>10.10.1</rocksdb.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <!-- linux64 has the libraries for all Linux architectures. The profile "mac" selects those for macOS. -->
     <rocksdb.classifier>linux64</rocksdb.classifier>
     <postgresql.version>42.7.15</postgresql.version>
@@ -127,7 +127,7 @@
     <jose-jwt.version>10.10</jose-jwt.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jctools.version>4.0.7</jctools.version>
-    <zstd.version>1.5.7-17</zstd.version>
+    <zstd.version>1.6.0-1</zstd.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.5.0</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
