@@ -3,7 +3,7 @@ package dev.quoin.core.store;
 import dev.quoin.api.storage.Cursor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ final class DescendingScan implements KeyScan {
 
     private final StoreView owner;
     private final long revision;
-    private final BooleanSupplier mayStep;
+    private final Predicate<byte[]> mayVisit;
     private final Cursor head;
     /** Null if the head table has the scanned revision. */
     private final @Nullable Cursor history;
@@ -29,14 +29,15 @@ final class DescendingScan implements KeyScan {
     private boolean begun;
     private boolean closed;
 
+    /** Creates a scan that ends early if {@code mayVisit} refuses a key that has history rows. */
     DescendingScan(
             StoreView owner,
             StoreView.Cursors cursors,
             KeyRange range,
             long revision,
             boolean isHead,
-            BooleanSupplier mayStep) {
-        this.mayStep = mayStep;
+            Predicate<byte[]> mayVisit) {
+        this.mayVisit = mayVisit;
         this.owner = owner;
         this.revision = revision;
         head = cursors.open(Tables.HEAD, range.from(), range.to());
@@ -60,7 +61,7 @@ final class DescendingScan implements KeyScan {
             // Null compares as less than any key.
             int order = Arrays.compareUnsigned(headKey, historyKey);
             isHeadVisited = headKey != null && order >= 0;
-            if (headKey == null && historyKey == null || !mayStep.getAsBoolean()) {
+            if (historyKey == null ? headKey == null : order <= 0 && !mayVisit.test(historyKey)) {
                 return false;
             }
             ByteBuffer latest = isHeadVisited ? head.value() : null;

@@ -4,6 +4,7 @@ import dev.quoin.api.storage.Cursor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ final class PastScan implements KeyScan {
 
     private final StoreView owner;
     private final long revision;
+    private final Predicate<byte[]> mayVisit;
     private final Cursor head;
     private final Cursor history;
     private final KvRecord headRecord = new KvRecord();
@@ -35,7 +37,9 @@ final class PastScan implements KeyScan {
     /** The key of the current record if that record points into the history cursor's buffer, or else null. */
     private byte @Nullable [] historyHeld;
 
-    PastScan(StoreView owner, StoreView.Cursors cursors, KeyRange range, long revision) {
+    /** Creates a scan that ends early if {@code mayVisit} refuses a key that has history rows. */
+    PastScan(StoreView owner, StoreView.Cursors cursors, KeyRange range, long revision, Predicate<byte[]> mayVisit) {
+        this.mayVisit = mayVisit;
         this.owner = owner;
         this.revision = revision;
         head = cursors.open(Tables.HEAD, range.from(), range.to());
@@ -47,7 +51,11 @@ final class PastScan implements KeyScan {
         owner.requireNotRefused();
         step();
         while (headKey != null || historyKey != null) {
-            if (comesFirst(headKey, historyKey) ? tryHead() : tryHistory()) {
+            int order = headKey == null ? 1 : historyKey == null ? -1 : Arrays.compareUnsigned(headKey, historyKey);
+            if (order >= 0 && !mayVisit.test(Objects.requireNonNull(historyKey))) {
+                return false;
+            }
+            if (order <= 0 ? tryHead() : tryHistory()) {
                 return true;
             }
         }
@@ -66,10 +74,6 @@ final class PastScan implements KeyScan {
             skipHistory(historyHeld);
             historyHeld = null;
         }
-    }
-
-    private static boolean comesFirst(byte @Nullable [] head, byte @Nullable [] history) {
-        return head != null && (history == null || Arrays.compareUnsigned(head, history) <= 0);
     }
 
     /** Handles the case that the head cursor has the smallest key. That key may also have history rows. */

@@ -190,7 +190,16 @@ public class StoreView implements AutoCloseable {
 
     /** Scans in either direction. If {@code once} is true, the scan does not fill the backend's cache. */
     public KeyScan scan(KeyRange range, long atRevision, boolean descending, boolean once) {
-        return open(once ? backend()::sweep : backend()::cursor, range, atRevision, descending, isHead(atRevision));
+        if (range.isEmpty()) {
+            return EmptyScan.INSTANCE;
+        }
+        if (!isHead(atRevision)) {
+            return new HistoryScan(this, range, atRevision, descending, once);
+        }
+        return opened(
+                descending
+                        ? new DescendingScan(this, cursors(once), range, atRevision, true, _ -> true)
+                        : new HeadScan(this, cursors(once).open(Tables.HEAD, range.from(), range.to())));
     }
 
     /**
@@ -212,7 +221,7 @@ public class StoreView implements AutoCloseable {
         KeyRange rows = VersionIndex.rowsOf(range);
         return opened(
                 descending
-                        ? new DescendingScan(this, cursors, rows, atRevision, false, mayStep)
+                        ? new DescendingScan(this, cursors, rows, atRevision, false, _ -> mayStep.getAsBoolean())
                         : new IndexScan(this, cursors.openHistory(rows), atRevision, mayStep));
     }
 
@@ -239,22 +248,12 @@ public class StoreView implements AutoCloseable {
         return scan(range, atRevision, false, true);
     }
 
-    private KeyScan open(Cursors cursors, KeyRange range, long atRevision, boolean descending, boolean isHead) {
-        if (range.isEmpty()) {
-            return EmptyScan.INSTANCE;
-        }
-        KeyScan scan;
-        if (descending) {
-            scan = new DescendingScan(this, cursors, range, atRevision, isHead, () -> true);
-        } else if (isHead) {
-            scan = new HeadScan(this, cursors.open(Tables.HEAD, range.from(), range.to()));
-        } else {
-            scan = new PastScan(this, cursors, range, atRevision);
-        }
-        return opened(scan);
+    final Cursors cursors(boolean once) {
+        return once ? backend()::sweep : backend()::cursor;
     }
 
-    private KeyScan opened(KeyScan scan) {
+    /** Counts a scan that will call {@link #scanClosed}. */
+    final KeyScan opened(KeyScan scan) {
         if (hold != null) {
             hold.enter();
         }

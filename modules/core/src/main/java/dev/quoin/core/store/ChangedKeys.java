@@ -1,0 +1,68 @@
+package dev.quoin.core.store;
+
+import dev.quoin.api.storage.Cursor;
+import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Collects from the revision log the keys of a range that existed at a revision, and have changed since. */
+final class ChangedKeys implements AutoCloseable {
+    private static final int ROWS_PER_TURN = 16;
+
+    /** If the keys need more memory, the collection never becomes complete. */
+    private static final int MAX_BYTES = 128 << 10;
+
+    private static final int BYTES_PER_ENTRY = 80;
+
+    private final KeyRange range;
+    private final long revision;
+    private final NavigableMap<byte[], Long> versions = new TreeMap<>(Arrays::compareUnsigned);
+    private @Nullable Cursor log;
+    private boolean on;
+    private long bytes;
+
+    ChangedKeys(StoreView view, KeyRange range, long revision) {
+        this.range = range;
+        this.revision = revision;
+        // There is no upper bound, because a partly committed revision has changed keys too.
+        log = view.backend().cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null);
+    }
+
+    /** Reads a few more rows, and returns true if the collection is complete. */
+    boolean advance() {
+        Cursor rows = log;
+        if (rows == null) {
+            return bytes <= MAX_BYTES;
+        }
+        on = on || rows.first();
+        for (int seen = 0; on && seen < ROWS_PER_TURN && bytes <= MAX_BYTES; seen++, on = rows.next()) {
+            LogRow row = LogRow.read(rows.key(), rows.value());
+            if (row.previous() != 0 && row.previous() <= revision && range.contains(row.key())) {
+                versions.put(row.key(), row.previous());
+                bytes += BYTES_PER_ENTRY + row.key().length;
+            }
+        }
+        if (bytes > MAX_BYTES) {
+            versions.clear();
+        } else if (on) {
+            return false;
+        }
+        close();
+        return bytes <= MAX_BYTES;
+    }
+
+    /** Returns the changed keys in a part of the range, each with the revision of its visible version. */
+    NavigableMap<byte[], Long> within(KeyRange part) {
+        byte[] to = part.to();
+        return to == null ? versions.tailMap(part.from(), true) : versions.subMap(part.from(), true, to, false);
+    }
+
+    @Override
+    public void close() {
+        if (log != null) {
+            log.close();
+            log = null;
+        }
+    }
+}
