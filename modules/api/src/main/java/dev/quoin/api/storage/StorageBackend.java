@@ -135,6 +135,26 @@ public interface StorageBackend extends AutoCloseable {
     }
 
     /**
+     * Returns true if a sync would make reads cheaper, for example because cursors keep skipping deletions that are
+     * only in memory. The member then syncs early. The result SHOULD be false after that sync.
+     *
+     * <p>Blocks: no. It is cheap enough to be called several times a second.
+     */
+    default boolean wantsSync() {
+        return false;
+    }
+
+    /**
+     * Returns the approximate number of deleted records that cursors have skipped since the store was opened. A cursor
+     * may add its count when it is closed. The result is 0 if the engine skips none, or cannot count them.
+     *
+     * <p>Blocks: no.
+     */
+    default long skippedRecords() {
+        return 0;
+    }
+
+    /**
      * Returns size and timing statistics.
      *
      * <p>Blocks: no. It is cheap enough to be called every second.

@@ -1,11 +1,13 @@
 package dev.quoin.backend.rocksdb;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageStats;
 import dev.quoin.backend.support.Meter;
 import dev.quoin.backend.support.StorageErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
@@ -26,7 +28,11 @@ final class Maintenance {
     private final Cache cache;
     private final long filterBytes;
     private final DiskSpaceGuard diskSpace;
-    private @Nullable CompactRangeOptions running;
+
+    @GuardedBy("this")
+    private final List<CompactRangeOptions> running = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean stopped;
 
     Maintenance(RocksdbStore store, NativeOptions options) {
@@ -38,15 +44,10 @@ final class Maintenance {
 
     /** Estimates the bytes that a flush would write, excluding records that were deleted before the flush. */
     long unflushed() throws RocksDBException {
-        RocksDB db = store.db();
         long bytes = 0;
         for (ColumnFamilyHandle family : store.families().all()) {
-            long size = db.getLongProperty(family, "rocksdb.cur-size-all-mem-tables");
-            long entries = db.getLongProperty(family, "rocksdb.num-entries-active-mem-table")
-                    + db.getLongProperty(family, "rocksdb.num-entries-imm-mem-tables");
-            long deletions = db.getLongProperty(family, "rocksdb.num-deletes-active-mem-table")
-                    + db.getLongProperty(family, "rocksdb.num-deletes-imm-mem-tables");
-            bytes += entries == 0 ? 0 : LiveDataEstimate.share(Math.max(0, size - filterBytes), entries, deletions);
+            bytes += LiveDataEstimate.ofMemtables(store.db(), family, filterBytes)
+                    .left();
         }
         return bytes;
     }
@@ -63,8 +64,8 @@ final class Maintenance {
         }
         for (ColumnFamilyHandle family : store.families().all()) {
             try {
-                LiveDataEstimate after = LiveDataEstimate.of(store.db(), family);
-                if (after.files() > MIN_COMPACTED_BYTES && after.areFewerThanHalf()) {
+                LiveDataEstimate after = LiveDataEstimate.ofFiles(store.db(), family);
+                if (after.bytes() > MIN_COMPACTED_BYTES && after.isMostlyDeleted()) {
                     reclaim(List.of(family), after.left());
                 }
             } catch (RocksDBException e) {
@@ -148,7 +149,7 @@ final class Maintenance {
         try {
             long left = 0;
             for (ColumnFamilyHandle family : store.families().all()) {
-                left += LiveDataEstimate.of(store.db(), family).left();
+                left += LiveDataEstimate.ofFiles(store.db(), family).left();
             }
             reclaim(store.families().all(), left);
         } catch (RocksDBException e) {
@@ -163,7 +164,7 @@ final class Maintenance {
             for (ColumnFamilyHandle family : families) {
                 collectBlobs(family, true);
                 try {
-                    compact(family);
+                    compact(family, null, null);
                 } finally {
                     collectBlobs(family, false);
                 }
@@ -191,39 +192,42 @@ final class Maintenance {
         }
     }
 
-    private void compact(ColumnFamilyHandle family) throws RocksDBException {
+    /** Flushes and compacts a range of a table, down to the last level. A null bound is the table's end. */
+    void compact(ColumnFamilyHandle family, byte @Nullable [] from, byte @Nullable [] to) throws RocksDBException {
         try (CompactRangeOptions options = new CompactRangeOptions()) {
             options.setExclusiveManualCompaction(false)
+                    .setAllowWriteStall(true) // waiting for the end of a stall cannot be canceled
                     .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
             if (!start(options)) {
                 return;
             }
             try {
-                store.db().compactRange(family, null, null, options);
+                store.db().compactRange(family, from, to, options);
             } catch (RocksDBException e) {
                 if (!isStopped()) {
                     throw e;
                 }
             } finally {
-                start(null);
+                end(options);
             }
         }
     }
 
-    private synchronized boolean start(@Nullable CompactRangeOptions options) {
-        running = options;
-        return !stopped;
+    private synchronized boolean start(CompactRangeOptions options) {
+        return !stopped && running.add(options);
+    }
+
+    private synchronized void end(CompactRangeOptions options) {
+        running.remove(options);
     }
 
     private synchronized boolean isStopped() {
         return stopped;
     }
 
-    /** Cancels any running compaction. Called before the store closes. */
+    /** Cancels the running compactions. Called before the store closes. */
     synchronized void stop() {
         stopped = true;
-        if (running != null) {
-            running.setCanceled(true);
-        }
+        running.forEach(options -> options.setCanceled(true));
     }
 }

@@ -23,6 +23,7 @@ final class RocksdbBackend implements StorageBackend {
     private final DurableMark mark;
     private final DiskSpaceGuard room;
     private final Maintenance maintenance;
+    private final TombstoneCleaner cleaner;
     private final StoreLife lifecycle;
     private final Snapshots snapshots;
     private final CommitPath commits;
@@ -51,6 +52,10 @@ final class RocksdbBackend implements StorageBackend {
         this.commits = new CommitPath(store, lifecycle, snapshots, room, this::flush, natives);
         this.maintenance = new Maintenance(store, options);
         flushOptions = natives.add(new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true));
+        cleaner = new TombstoneCleaner(store, lifecycle, maintenance, room, commits::committed, config.fileSize());
+        if (!readOnly) {
+            cleaner.start();
+        }
     }
 
     @Override
@@ -108,6 +113,11 @@ final class RocksdbBackend implements StorageBackend {
     @Override
     public StorageStats stats() {
         return lifecycle.during(() -> maintenance.stats(lifecycle.commits(), lifecycle.syncs()));
+    }
+
+    @Override
+    public long skippedRecords() {
+        return store.debts().total();
     }
 
     @Override
@@ -173,6 +183,7 @@ final class RocksdbBackend implements StorageBackend {
 
     @Override
     public void close() {
+        cleaner.stop();
         lifecycle.close(maintenance::stop, this::flush, () -> {
             snapshots.close();
             natives.close();

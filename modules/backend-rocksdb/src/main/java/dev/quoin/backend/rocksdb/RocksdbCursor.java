@@ -18,12 +18,15 @@ import org.rocksdb.Slice;
 final class RocksdbCursor implements Cursor {
     private final RocksdbView view;
     private final RocksdbStore store;
+    private final Table table;
     private final NativeObjects natives = new NativeObjects();
     private final RocksIterator iterator;
     private final byte @Nullable [] from;
     private final byte @Nullable [] to;
     private ByteBuffer key = ByteBuffer.allocate(64);
     private ByteBuffer value = ByteBuffer.allocate(512);
+    private SkipCounter counter;
+    private long skipped;
     private boolean standing;
     private boolean closed;
 
@@ -37,6 +40,8 @@ final class RocksdbCursor implements Cursor {
             byte @Nullable [] to) {
         this.view = view;
         this.store = store;
+        this.table = table;
+        this.counter = SkipCounter.of(store.db());
         this.from = from == null ? null : from.clone();
         this.to = to == null ? null : to.clone();
         boolean asShared = from == null && to == null && !once;
@@ -57,10 +62,11 @@ final class RocksdbCursor implements Cursor {
     public boolean first() {
         enter();
         try {
+            beginMove();
             iterator.seekToFirst();
             return updatePosition();
         } finally {
-            view.done();
+            endMove();
         }
     }
 
@@ -68,10 +74,11 @@ final class RocksdbCursor implements Cursor {
     public boolean last() {
         enter();
         try {
+            beginMove();
             iterator.seekToLast();
             return updatePosition();
         } finally {
-            view.done();
+            endMove();
         }
     }
 
@@ -79,10 +86,11 @@ final class RocksdbCursor implements Cursor {
     public boolean seek(byte[] target) {
         enter();
         try {
+            beginMove();
             iterator.seek(Bytes.atLeast(target, from));
             return updatePosition();
         } finally {
-            view.done();
+            endMove();
         }
     }
 
@@ -90,13 +98,14 @@ final class RocksdbCursor implements Cursor {
     public boolean seekBefore(byte[] target) {
         enter();
         try {
+            beginMove();
             iterator.seekForPrev(Bytes.atMost(target, to));
             if (iterator.isValid() && Bytes.compare(fetchKey(), target) == 0) {
                 iterator.prev();
             }
             return updatePosition();
         } finally {
-            view.done();
+            endMove();
         }
     }
 
@@ -104,10 +113,11 @@ final class RocksdbCursor implements Cursor {
     public boolean next() {
         enterOnRecord();
         try {
+            beginMove();
             iterator.next();
             return updatePosition();
         } finally {
-            view.done();
+            endMove();
         }
     }
 
@@ -115,6 +125,7 @@ final class RocksdbCursor implements Cursor {
     public boolean nextValues(ValueTaker taker) {
         enterOnRecord();
         try {
+            beginMove();
             for (iterator.next(); updatePosition(); iterator.next()) {
                 if (!taker.take(fetchValue())) {
                     return true;
@@ -122,7 +133,7 @@ final class RocksdbCursor implements Cursor {
             }
             return false;
         } finally {
-            view.done();
+            endMove();
         }
     }
 
@@ -130,10 +141,11 @@ final class RocksdbCursor implements Cursor {
     public boolean previous() {
         enterOnRecord();
         try {
+            beginMove();
             iterator.prev();
             return updatePosition();
         } finally {
-            view.done();
+            endMove();
         }
     }
 
@@ -191,6 +203,18 @@ final class RocksdbCursor implements Cursor {
         return standing;
     }
 
+    private void beginMove() {
+        if (!counter.isOfCurrentThread()) {
+            counter = SkipCounter.of(store.db());
+        }
+        counter.setEnabled(store.db(), true);
+    }
+
+    private void endMove() {
+        skipped += counter.take();
+        view.done();
+    }
+
     private void enterOnRecord() {
         enter();
         if (!standing) {
@@ -212,6 +236,9 @@ final class RocksdbCursor implements Cursor {
         if (!closed) {
             closed = true;
             natives.close();
+            if (skipped > 0) {
+                store.debts().charge(table, from, to, skipped);
+            }
         }
     }
 

@@ -11,8 +11,9 @@ import org.rocksdb.RocksDBException;
  * @param db the database
  * @param families the column families
  * @param directory the database directory, for error messages
+ * @param debts the tombstones that cursors have skipped
  */
-record RocksdbStore(RocksDB db, Families families, Path directory) {
+record RocksdbStore(RocksDB db, Families families, Path directory, TombstoneDebts debts) {
     StorageException error(RocksDBException e) {
         return Errors.of(directory, e);
     }

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDBException;
 
 /** A view of a shared snapshot. */
@@ -23,8 +22,7 @@ class RocksdbView extends Guarded implements ReadView {
         this.store = store;
         this.shared = shared;
         open();
-        // Disable RocksDB's per-thread comparison and byte counters, which Quoin does not use.
-        store.db().setPerfLevel(PerfLevel.DISABLE);
+        SkipCounter.of(store.db()).setEnabled(store.db(), false);
     }
 
     @Override

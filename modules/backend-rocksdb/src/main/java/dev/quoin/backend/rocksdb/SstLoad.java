@@ -170,7 +170,7 @@ final class SstLoad implements BulkLoad {
                 try {
                     maintenance.reclaim(
                             List.of(family),
-                            LiveDataEstimate.of(store.db(), family).left());
+                            LiveDataEstimate.ofFiles(store.db(), family).left());
                 } catch (StorageException e) {
                     // The data is complete without the compaction.
                     if (e.kind() != StorageException.Kind.FULL) {

@@ -93,7 +93,8 @@ final class StoreOpening {
         if (!readOnly && onDisk.memtableSize() < config.memtableSize()) {
             growMemtables(db, handles, config.memtableSize());
         }
-        RocksdbStore store = new RocksdbStore(db, Families.of(families, handles, tables), directory);
+        RocksdbStore store =
+                new RocksdbStore(db, Families.of(families, handles, tables), directory, new TombstoneDebts());
         DenseMode dense = new DenseMode(store, onDisk, tables, context.meters());
         return new RocksdbBackend(store, onDisk, options, dense, mark, applied(store, mark), readOnly, natives);
     }

@@ -20,6 +20,7 @@ public final class OverlayCursor implements Cursor {
     private boolean closed;
     private boolean onBase;
     private boolean forward;
+    private long skipped;
     private byte @Nullable [] key;
     /** The current pending value, or null if the current record comes from the base. */
     private byte @Nullable [] written;
@@ -100,6 +101,7 @@ public final class OverlayCursor implements Cursor {
             if (order == 0) {
                 onBase = base.next();
             }
+            skipped++;
             write = writes.higher(write.getKey());
         }
         return onBase ? positionOnBase() : off();
@@ -119,6 +121,7 @@ public final class OverlayCursor implements Cursor {
             if (order == 0) {
                 onBase = base.previous();
             }
+            skipped++;
             write = writes.lower(write.getKey());
         }
         return onBase ? positionOnBase() : off();
@@ -170,6 +173,9 @@ public final class OverlayCursor implements Cursor {
 
     @Override
     public void close() {
+        if (!closed && skipped > 0) {
+            writes.skipped(skipped);
+        }
         closed = true;
         base.close();
     }

@@ -24,6 +24,9 @@ public interface Writes {
     /** Returns the last write whose key is less than {@code key}, or null if there is none. */
     Map.@Nullable Entry<byte[], byte[]> lower(byte[] key);
 
+    /** Called when a cursor has skipped some of these deletions. */
+    default void skipped(long deletions) {}
+
     /** Returns a view of the writes in a map. */
     static Writes of(NavigableMap<byte[], byte[]> map) {
         return new Writes() {

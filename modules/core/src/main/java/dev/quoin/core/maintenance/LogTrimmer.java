@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Periodically syncs the store to disk, and compacts the consensus log up to the durable index. A sync is triggered by
  * the elapsed time, the number of applied entries or the number of applied bytes. These triggers bound the log replay
- * after a crash.
+ * after a crash. The backend can also ask for a sync that makes its reads cheaper.
  */
 public final class LogTrimmer implements AutoCloseable {
     private static final int INBOX = 16;
@@ -158,6 +158,10 @@ public final class LogTrimmer implements AutoCloseable {
         if (full) {
             // Only a successful sync ends this state, even if the backend has made everything durable by itself.
             return nanos >= RETRY_NANOS;
+        }
+        // A compaction's deletions do not advance the index, so they may be unsynced although no entry is.
+        if (nanos >= policy.syncPause().toNanos() && backend.wantsSync()) {
+            return true;
         }
         if (behind == 0) {
             return false;

@@ -117,6 +117,16 @@ public final class ReplaceableBackend implements StorageBackend {
     }
 
     @Override
+    public boolean wantsSync() {
+        return current.wantsSync();
+    }
+
+    @Override
+    public long skippedRecords() {
+        return current.skippedRecords();
+    }
+
+    @Override
     public long roomForDeletions() {
         return current.roomForDeletions();
     }

@@ -15,6 +15,7 @@ public abstract class InProcessStorageConformance
                 TransactionTests,
                 IterationTests,
                 ScanTests,
+                AgingTests,
                 BufferTests,
                 ViewTests,
                 EngineReadTests,

@@ -296,6 +296,16 @@ public final class LayeredBackend implements StorageBackend {
     }
 
     @Override
+    public boolean wantsSync() {
+        return layers.active().isWorthFlushing();
+    }
+
+    @Override
+    public long skippedRecords() {
+        return layers.active().skippedInStore();
+    }
+
+    @Override
     public long roomForDeletions() {
         return lifecycle.during(base::roomForDeletions);
     }

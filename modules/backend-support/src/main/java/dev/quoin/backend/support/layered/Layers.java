@@ -40,7 +40,7 @@ record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
     }
 
     Layers freeze() {
-        return new Layers(new Memtable(active.tables()), active, generation + 1);
+        return new Layers(active.successor(), active, generation + 1);
     }
 
     /**
@@ -48,7 +48,7 @@ record Layers(Memtable active, @Nullable Memtable frozen, long generation) {
      * disk. The two memtables are merged into one. Merging may save space, because newer writes replace older ones.
      */
     Layers freezeAgain(Memtable waiting) {
-        return new Layers(new Memtable(active.tables()), waiting.with(active), generation + 1);
+        return new Layers(active.successor(), waiting.with(active), generation + 1);
     }
 
     Layers thaw() {

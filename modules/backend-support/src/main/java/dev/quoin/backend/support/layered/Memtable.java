@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Memtable {
     private static final int OVERHEAD = 120;
+    private static final long MIN_FLUSH_SKIPS = 100_000;
+    private static final long FLUSHED_BYTES_PER_SKIP = 32;
 
     private final ConcurrentNavigableMap<byte[], Version>[] tables;
+    private final LongAdder skipped = new LongAdder();
+    private final LongAdder skippedInStore;
     private long bytes;
     private long lastBytes;
 
@@ -28,9 +33,8 @@ public final class Memtable {
     boolean retired;
 
     /** A version of a key: the value written by one commit, and a link to the previous version. */
-    private record Version(
-            long commit, byte[] value, @Nullable Version older) {
-        private static @Nullable Version at(@Nullable Version newest, long commit) {
+    record Version(long commit, byte[] value, @Nullable Version older) {
+        static @Nullable Version at(@Nullable Version newest, long commit) {
             Version version = newest;
             while (version != null && version.commit > commit) {
                 version = version.older;
@@ -45,12 +49,32 @@ public final class Memtable {
         void write(byte[] key, byte[] value);
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"})
     Memtable(int tables) {
+        this(tables, new LongAdder());
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    private Memtable(int tables, LongAdder skippedInStore) {
+        this.skippedInStore = skippedInStore;
         this.tables = new ConcurrentNavigableMap[tables];
         for (int i = 0; i < tables; i++) {
             this.tables[i] = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
         }
+    }
+
+    /** Returns an empty memtable for the same store. */
+    Memtable successor() {
+        return new Memtable(tables.length, skippedInStore);
+    }
+
+    /** Returns the number of deletions that cursors have skipped in all memtables of the store. */
+    long skippedInStore() {
+        return skippedInStore.sum();
+    }
+
+    /** Returns true if skipping this memtable's deletions has cost cursors about as much time as a flush would. */
+    boolean isWorthFlushing() {
+        return skipped.sum() > MIN_FLUSH_SKIPS + bytes / FLUSHED_BYTES_PER_SKIP;
     }
 
     /**
@@ -59,7 +83,7 @@ public final class Memtable {
      * that are opened after this call may use it.
      */
     Memtable with(Memtable later) {
-        Memtable both = new Memtable(tables.length);
+        Memtable both = successor();
         for (int ordinal = 0; ordinal < tables.length; ordinal++) {
             both.addLast(ordinal, tables[ordinal]);
             both.addLast(ordinal, later.tables[ordinal]);
@@ -129,54 +153,12 @@ public final class Memtable {
     Writes within(Table table, byte @Nullable [] from, byte @Nullable [] to, long commit) {
         ConcurrentNavigableMap<byte[], Version> map = tables[table.ordinal()];
         ConcurrentNavigableMap<byte[], Version> tail = from == null ? map : map.tailMap(from, true);
-        return new At(to == null ? tail : tail.headMap(to, false), commit);
+        return new WritesAtCommit(this, to == null ? tail : tail.headMap(to, false), commit);
     }
 
-    /** The writes as of one commit. Keys that were first written after that commit are skipped. */
-    private record At(ConcurrentNavigableMap<byte[], Version> map, long commit) implements Writes {
-        @Override
-        public Map.@Nullable Entry<byte[], byte[]> first() {
-            return forward(map.firstEntry());
-        }
-
-        @Override
-        public Map.@Nullable Entry<byte[], byte[]> last() {
-            return backward(map.lastEntry());
-        }
-
-        @Override
-        public Map.@Nullable Entry<byte[], byte[]> ceiling(byte[] key) {
-            return forward(map.ceilingEntry(key));
-        }
-
-        @Override
-        public Map.@Nullable Entry<byte[], byte[]> higher(byte[] key) {
-            return forward(map.higherEntry(key));
-        }
-
-        @Override
-        public Map.@Nullable Entry<byte[], byte[]> lower(byte[] key) {
-            return backward(map.lowerEntry(key));
-        }
-
-        private Map.@Nullable Entry<byte[], byte[]> forward(Map.@Nullable Entry<byte[], Version> from) {
-            for (var entry = from; entry != null; entry = map.higherEntry(entry.getKey())) {
-                Version version = Version.at(entry.getValue(), commit);
-                if (version != null) {
-                    return Map.entry(entry.getKey(), version.value);
-                }
-            }
-            return null;
-        }
-
-        private Map.@Nullable Entry<byte[], byte[]> backward(Map.@Nullable Entry<byte[], Version> from) {
-            for (var entry = from; entry != null; entry = map.lowerEntry(entry.getKey())) {
-                Version version = Version.at(entry.getValue(), commit);
-                if (version != null) {
-                    return Map.entry(entry.getKey(), version.value);
-                }
-            }
-            return null;
-        }
+    /** Called when a cursor has skipped some of this memtable's deletions. */
+    void skipped(long deletions) {
+        skipped.add(deletions);
+        skippedInStore.add(deletions);
     }
 }

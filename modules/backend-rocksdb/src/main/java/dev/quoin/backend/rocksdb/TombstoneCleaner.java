@@ -1,0 +1,196 @@
+package dev.quoin.backend.rocksdb;
+
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.backend.rocksdb.TombstoneDebts.Due;
+import dev.quoin.backend.support.StoreLife;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Range;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
+
+/**
+ * The thread that compacts away the tombstones that slow down cursors.
+ *
+ * <p>RocksDB compacts by the size of its files. Tombstones are small, so millions can pile up in a range that has no
+ * keys, and every cursor steps over them. This thread compacts a range once its readers have wasted about as much CPU
+ * time as the compaction takes. The total cost is then at most about twice the optimum, and tombstones that no cursor
+ * meets cause no extra writes under load. A quiet store also compacts the tables that are mostly deleted.
+ *
+ * <p>RocksDB can instead merge adjacent tombstones into range deletions. Earlier releases ignore those, and would show
+ * the deleted records again.
+ */
+final class TombstoneCleaner {
+    private static final System.Logger LOG = System.getLogger(TombstoneCleaner.class.getName());
+
+    /** Rewriting this many bytes takes about as long as skipping a tombstone. */
+    private static final long BYTES_PER_SKIP = 16;
+
+    /** The files outside a range that its compaction may rewrite: level 0, the base level, and those at its ends. */
+    private static final long OTHER_FILES = 8;
+
+    private static final byte[] AFTER_USUAL_KEYS = {-1, -1, -1, -1};
+
+    /** Limits the rate of flushes, whose syncs compete with those of the log. */
+    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The store is quiet if it commits less than this in a period. */
+    private static final long QUIET_BYTES = 256 << 10;
+
+    /** A quiet store ignores fewer deletions in a table, which cost a cursor at most about 5 ms. */
+    private static final long MANY_DELETIONS = 50_000;
+
+    private final RocksdbStore store;
+    private final StoreLife lifecycle;
+    private final Maintenance maintenance;
+    private final DiskSpaceGuard diskSpace;
+    private final LongSupplier committedBytes;
+    private final long fileSize;
+    private final Thread thread =
+            Thread.ofPlatform().name("rocksdb-cleaner").daemon().unstarted(this::run);
+
+    /** The store's sequence number when each table was last examined. Owned by the thread. */
+    private final Map<ColumnFamilyHandle, Long> examinedAt = new HashMap<>();
+
+    TombstoneCleaner(
+            RocksdbStore store,
+            StoreLife lifecycle,
+            Maintenance maintenance,
+            DiskSpaceGuard diskSpace,
+            LongSupplier committedBytes,
+            long fileSize) {
+        this.store = store;
+        this.lifecycle = lifecycle;
+        this.maintenance = maintenance;
+        this.diskSpace = diskSpace;
+        this.committedBytes = committedBytes;
+        this.fileSize = fileSize;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Ends the thread. It uses the store only inside {@link StoreLife#during}, for which a close waits. */
+    void stop() {
+        store.debts().close();
+    }
+
+    private void run() {
+        long periodEnd = System.nanoTime() + PERIOD_NANOS;
+        long bytes = 0;
+        try {
+            boolean compacted = false;
+            while (store.debts().await(compacted ? REST_NANOS : 0, periodEnd - System.nanoTime())) {
+                compacted = false;
+                for (Due debt : store.debts().due()) {
+                    compacted |= attempt(() -> settle(debt));
+                }
+                if (System.nanoTime() - periodEnd >= 0) {
+                    if (committedBytes.getAsLong() - bytes < QUIET_BYTES) {
+                        attempt(this::compactMostlyDeleted);
+                    }
+                    bytes = committedBytes.getAsLong();
+                    periodEnd = System.nanoTime() + PERIOD_NANOS;
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private interface Work {
+        boolean run() throws RocksDBException;
+    }
+
+    /** Returns true if the work compacted or failed. RocksDB itself fails the next write if an error endangers data. */
+    private boolean attempt(Work work) {
+        try {
+            return lifecycle.during(() -> {
+                try {
+                    return work.run();
+                } catch (RocksDBException e) {
+                    throw store.error(e);
+                }
+            });
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.CLOSED) {
+                LOG.log(System.Logger.Level.WARNING, "cannot compact deleted records: " + e.getMessage());
+            }
+            return true;
+        }
+    }
+
+    private boolean settle(Due debt) throws RocksDBException {
+        ColumnFamilyHandle family = store.families().of(debt.table());
+        long bytes = rewrittenBytes(family, debt);
+        long price = TombstoneDebts.MIN_PRICE + bytes / BYTES_PER_SKIP;
+        if (debt.skips() < price) {
+            store.debts().defer(debt, price);
+            return false;
+        }
+        long horizon = horizon();
+        // While one view stays open, a second compaction could drop nothing more.
+        boolean compacts = horizon != debt.horizon() && fits(bytes);
+        try {
+            if (compacts) {
+                maintenance.compact(family, debt.from(), debt.to());
+            }
+        } finally {
+            store.debts().clear(debt, compacts ? horizon : debt.horizon());
+        }
+        return compacts;
+    }
+
+    private long rewrittenBytes(ColumnFamilyHandle family, Due debt) throws RocksDBException {
+        long table = store.db().getLongProperty(family, "rocksdb.live-sst-files-size");
+        if (debt.from() == null || Arrays.compareUnsigned(debt.from(), AFTER_USUAL_KEYS) >= 0) {
+            return table;
+        }
+        try (Slice from = new Slice(debt.from());
+                Slice to = new Slice(debt.to() == null ? AFTER_USUAL_KEYS : debt.to())) {
+            long inside = store.db()
+                    .getApproximateSizes(family, List.of(new Range(from, to)), SizeApproximationFlag.INCLUDE_FILES)[0];
+            return Math.min(table, inside + OTHER_FILES * fileSize);
+        }
+    }
+
+    /** Returns the sequence number up to which no view needs deleted records. */
+    private long horizon() throws RocksDBException {
+        RocksDB db = store.db();
+        long latest = db.getLatestSequenceNumber();
+        long oldestView = db.getLongProperty("rocksdb.oldest-snapshot-sequence");
+        return oldestView == 0 ? latest : oldestView;
+    }
+
+    /** Returns true if a flush and a compaction leave the volume's reserve untouched. */
+    private boolean fits(long bytes) throws RocksDBException {
+        diskSpace.refresh();
+        return diskSpace.left() > maintenance.unflushed() + Math.min(bytes, 2 * diskSpace.maxCompactionStep());
+    }
+
+    private boolean compactMostlyDeleted() throws RocksDBException {
+        long horizon = horizon();
+        for (ColumnFamilyHandle family : store.families().all()) {
+            // Each deletion has a sequence number. The estimate opens every file, so it waits until enough have passed.
+            if (horizon - examinedAt.getOrDefault(family, 0L) >= MANY_DELETIONS) {
+                examinedAt.put(family, horizon);
+                LiveDataEstimate estimate = LiveDataEstimate.ofFiles(store.db(), family)
+                        .plus(LiveDataEstimate.ofMemtables(store.db(), family, 0));
+                if (estimate.deletions() >= MANY_DELETIONS && estimate.isMostlyDeleted() && fits(estimate.left())) {
+                    maintenance.compact(family, null, null);
+                }
+            }
+        }
+        return false;
+    }
+}
