@@ -12,16 +12,33 @@ import java.nio.ByteBuffer;
  * superseded, and that version is removed. If the row records a deletion and its revision is below the compacted
  * revision, the deletion itself is removed as well. Steps are idempotent, so a crash costs at most a rescan from the
  * last finished compaction.
+ *
+ * <p>A compaction must be faster than the writes, or the history would grow without limit. Steps therefore grow with
+ * the number of changes since the previous step.
  */
 public final class Compaction {
     /** Limits a step with long keys. Each row causes up to 4 deletions, and the backend keeps the key of each. */
     private static final int KEY_BYTES_PER_STEP = 256 << 10;
+
+    /** The rows that a compaction processes for each change that is written meanwhile. */
+    private static final double ROWS_PER_CHANGE = 1.5;
+
+    /** A step may have this many times its usual number of rows. */
+    private static final int MAX_GROWTH = 20;
 
     private final Store store;
     private final int rowsPerStep;
     private final Clock clock;
     private long stepBegan;
     private long stepNanos;
+
+    /** The rows that must still be processed to keep pace with the writes. */
+    private long owedRows;
+
+    private long lastRows;
+
+    /** True between the first and the last step of a compaction. */
+    private boolean isUnderWay;
 
     /** The store's generation that {@link #position} belongs to. */
     private long generation;
@@ -34,7 +51,7 @@ public final class Compaction {
      */
     private boolean isResumed;
 
-    /** Creates a compactor that processes {@code rowsPerStep} revision log rows per step. */
+    /** Creates a compactor that processes at least {@code rowsPerStep} revision log rows per step. */
     public Compaction(Store store, int rowsPerStep, Clock clock) {
         this.store = store;
         this.rowsPerStep = rowsPerStep;
@@ -68,6 +85,14 @@ public final class Compaction {
         return stepNanos;
     }
 
+    /**
+     * Returns the part of {@link #stepNanos} for which the compactor may rest. It excludes the rows that were added to
+     * keep pace, and is 0 if even they were not enough.
+     */
+    public long restingNanos() {
+        return owedRows > 0 ? 0 : stepNanos * rowsPerStep / Math.max(rowsPerStep, lastRows);
+    }
+
     /** One step, run by the store inside a transaction. */
     final class Step {
         private long removedBytes;
@@ -95,10 +120,14 @@ public final class Compaction {
             }
             upTo = store.compacted();
             store.beginRemoval(upTo);
+            long changes = store.takeChanges();
+            owedRows = isUnderWay ? owedRows + (long) (ROWS_PER_CHANGE * changes) : 0;
+            long maxRows = Math.clamp(owedRows, rowsPerStep, (long) MAX_GROWTH * rowsPerStep);
             try (Cursor rows = txn.cursor(Tables.LOG, position, LogRow.lowerBound(upTo + 1))) {
                 boolean on = rows.first();
                 int keyBytes = 0;
-                for (int seen = 0; on && seen < rowsPerStep && keyBytes < KEY_BYTES_PER_STEP; seen++) {
+                int seen = 0;
+                for (; on && seen < maxRows && keyBytes < KEY_BYTES_PER_STEP; seen++) {
                     LogRow row = LogRow.read(rows.key(), rows.value());
                     keyBytes += row.key().length;
                     position = Keys.after(Keys.copy(rows.key()));
@@ -106,6 +135,9 @@ public final class Compaction {
                     removeDeletion(txn, row);
                     on = rows.next();
                 }
+                owedRows = Math.max(0, owedRows - seen);
+                lastRows = seen;
+                isUnderWay = on;
                 if (!on) {
                     // The next compaction must scan this compaction's last revision again, because the deletions at
                     // that revision were kept.

@@ -39,6 +39,7 @@ public final class Store {
 
     private final StorageBackend backend;
     private final ReentrantLock writer = new ReentrantLock();
+    private long changes;
     private final ClientViews clientViews;
     private final KnownBlocks blocks;
     private final Tuning tuning;
@@ -554,6 +555,18 @@ public final class Store {
         if (at > view.revision()) {
             throw new RequestException(EtcdError.FUTURE_REV);
         }
+    }
+
+    /** Counts the change of a key. Called under the writer's lock. */
+    void changed() {
+        changes++;
+    }
+
+    /** Returns the number of changes since the last call. Called under the writer's lock. */
+    long takeChanges() {
+        long taken = changes;
+        changes = 0;
+        return taken;
     }
 
     /** Runs one step of the compactor between batches; see {@link Compaction}. */

@@ -260,6 +260,7 @@ public final class StoreTxn extends StoreView {
     private void add(Event event, int recordBytes) {
         requestBytes += KeyRows.heapBytes(event.key(), recordBytes);
         changes++;
+        store.changed();
         if (isLarge) {
             return;
         }
