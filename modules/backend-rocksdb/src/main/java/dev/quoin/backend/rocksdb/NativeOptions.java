@@ -87,7 +87,9 @@ final class NativeOptions {
             rarelyRead = family(config, format, DenseMode.options(config, true), natives);
             return;
         }
+        format.setBlockSize(config.lookupBlockSize());
         tables = sparseFamily(config, format, natives);
+        format.setBlockSize(config.blockSize());
         rarelyRead = sparseFamily(config, format, natives)
                 .setLevel0FileNumCompactionTrigger(MANY_FILES)
                 .setLevel0SlowdownWritesTrigger(3 * MANY_FILES)

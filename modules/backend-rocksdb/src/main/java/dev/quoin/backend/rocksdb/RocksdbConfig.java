@@ -39,6 +39,7 @@ record RocksdbConfig(
     private static final long DISK_DIVISOR = 32;
 
     private static final long MIN_FILE_SIZE = 1L << 20;
+    private static final long MIN_LOOKUP_BLOCK = 8 << 10;
 
     static final ConfigSpec SPEC = ConfigSpec.builder()
             .size(
@@ -63,7 +64,8 @@ record RocksdbConfig(
                     "block-size",
                     ConfigType.BYTES,
                     "32KiB",
-                    "Size of a data block before compression.",
+                    "Size of a data block before compression. Unless auto has selected zstd, sizes above 8 KiB are"
+                            + " divided by up to 4 for the current keys.",
                     ConfigRange.between("1KiB", "16MiB"))
             // A compaction holds the index of its output in memory, and with long keys that is most of the file.
             .size(
@@ -133,6 +135,14 @@ record RocksdbConfig(
                 backgroundJobs,
                 openFiles,
                 nativeLibraryDir);
+    }
+
+    /**
+     * Returns the block size of the frequently read tables in a store that is not {@linkplain DenseMode dense}. Each
+     * update looks up its key, and a cache miss reads and decodes a whole block.
+     */
+    long lookupBlockSize() {
+        return Math.min(blockSize, Math.max(MIN_LOOKUP_BLOCK, blockSize / 4));
     }
 
     static RocksdbConfig from(ConfigValues values) {
