@@ -97,7 +97,7 @@ public final class Caveats {
             return Optional.empty();
         }
         return Optional.of(servers + " ran without an AOT cache, which slows startup and affects memory and warm-up: "
-                + "run the server's bin/make-cache once for each set of plugin flags, such as --backend=lmdb");
+                + "run the server's bin/make-cache once for each set of plugin flags, such as --transport=grpcjava");
     }
 
     /** Returns the ratio, with a label if it is based on a single round. */
