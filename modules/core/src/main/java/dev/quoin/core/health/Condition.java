@@ -63,6 +63,11 @@ public record Condition(
         return state == other;
     }
 
+    /** Returns the text for the errors in the member's status, or an empty string. */
+    public String error() {
+        return isStopping && state.error.isEmpty() ? State.STOPPING.error : state.error;
+    }
+
     /** Returns true if the member may have to end open streams. */
     public boolean endsStreams() {
         return isStopping || leader == Leader.LOST || state.compareTo(State.ISOLATED) >= 0;

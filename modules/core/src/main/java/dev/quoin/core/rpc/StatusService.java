@@ -79,7 +79,7 @@ public final class StatusService {
             if (leader == 0) {
                 response.addErrors(EtcdError.NO_LEADER.text());
             }
-            String condition = health.condition().state().error();
+            String condition = health.condition().error();
             if (!condition.isEmpty()) {
                 response.addErrors(condition);
             }
