@@ -80,12 +80,19 @@ func (i *instance) addWatches(ctx context.Context) error {
 		return err
 	}
 	lasting := i.etcd.Watch(clientv3.WithRequireLeader(ctx), "/configuration", clientv3.WithRev(revision+1))
+	// The client drops a watch's last error unless the application takes it within 250 ms.
+	ended := make(chan error, 1)
+	go func() {
+		var err error
+		for response := range lasting {
+			err = cmp.Or(err, response.Err())
+		}
+		ended <- cmp.Or(err, context.Cause(ctx), errWatchClosed)
+	}()
 	for ticks := time.Tick(retryInterval); ; {
 		select {
-		case response, open := <-lasting:
-			if !open || response.Err() != nil {
-				return cmp.Or(response.Err(), errWatchClosed)
-			}
+		case err := <-ended:
+			return err
 		case <-ticks:
 			if err := i.follow(ctx, following{requireLeader: true, once: true}); err != nil {
 				i.progress.report(err)
