@@ -492,6 +492,8 @@ class SickMemberTest {
                 LeaseKeepAliveRequest.newBuilder().setID(grant(1)).build();
         leader.data.host.pause();
         RecordedCall renewal = follower.begin(EtcdMethods.LEASE_KEEP_ALIVE, renew, Map.of());
+        // A transport reports an exit after the last message, such as the commit of the grant.
+        cluster.run(Duration.ofMillis(10));
         cluster.machines.forEach(machine -> cluster.network.reportExit(leader.id(), machine.id()));
         cluster.run(Duration.ofSeconds(1));
 
