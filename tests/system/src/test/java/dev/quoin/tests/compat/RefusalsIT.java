@@ -229,7 +229,7 @@ class RefusalsIT {
     }
 
     /** One program's run of a row. */
-    private static final class Attempt implements AutoCloseable {
+    static final class Attempt implements AutoCloseable {
         private final Peer etcd;
         private final Path home;
         private final Path data;

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs short forms of {@code benchmarks/bench applications} and {@code streams}. The property
- * {@code quoin.applications.seed} chooses the applications' authentication; the default gives simple tokens during
- * the hung disk, and JWTs during the loss of quorum.
+ * {@code quoin.applications.seed} chooses the applications' authentication; the default gives simple tokens during the
+ * hung disk, and JWTs during the loss of quorum.
  */
 @Tag("gate")
 class ApplicationsIT {
