@@ -49,6 +49,9 @@ final class TombstoneCleaner {
     /** A quiet store ignores fewer deletions in a table, which cost a cursor at most about 5 ms. */
     private static final long MANY_DELETIONS = 50_000;
 
+    /** A quiet store rewrites at most this much for each deletion, because a few records may hold most of a table. */
+    private static final long BYTES_PER_DELETION = 512;
+
     private final RocksdbStore store;
     private final StoreLife lifecycle;
     private final Maintenance maintenance;
@@ -91,10 +94,7 @@ final class TombstoneCleaner {
         try {
             boolean compacted = false;
             while (store.debts().await(compacted ? REST_NANOS : 0, periodEnd - System.nanoTime())) {
-                compacted = false;
-                for (Due debt : store.debts().due()) {
-                    compacted |= attempt(() -> settle(debt));
-                }
+                compacted = store.debts().due().stream().anyMatch(debt -> attempt(() -> settle(debt)));
                 if (System.nanoTime() - periodEnd >= 0) {
                     if (committedBytes.getAsLong() - bytes < QUIET_BYTES) {
                         attempt(this::compactMostlyDeleted);
@@ -186,7 +186,9 @@ final class TombstoneCleaner {
                 examinedAt.put(family, horizon);
                 LiveDataEstimate estimate = LiveDataEstimate.ofFiles(store.db(), family)
                         .plus(LiveDataEstimate.ofMemtables(store.db(), family, 0));
-                if (estimate.deletions() >= MANY_DELETIONS && estimate.isMostlyDeleted() && fits(estimate.left())) {
+                if (estimate.deletions() >= Math.max(MANY_DELETIONS, estimate.bytes() / BYTES_PER_DELETION)
+                        && estimate.isMostlyDeleted()
+                        && fits(estimate.bytes())) {
                     maintenance.compact(family, null, null);
                 }
             }

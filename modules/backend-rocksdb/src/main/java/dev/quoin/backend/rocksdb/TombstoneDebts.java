@@ -35,6 +35,7 @@ final class TombstoneDebts {
     /** The debt of a range. A null bound is the table's end. The fields are guarded by the enclosing object. */
     private static final class Account {
         byte @Nullable [] from;
+        byte @Nullable [] to;
         long skips;
         long price = MIN_PRICE;
         long horizon = -1;
@@ -76,6 +77,7 @@ final class TombstoneDebts {
         if (range.skips == 0 || Arrays.compareUnsigned(from, range.from) < 0) {
             range.from = from;
         }
+        range.to = to;
         add(range, skips);
         if (ranges.size() > MAX_RANGES) {
             ranges.pollFirstEntry();
@@ -125,8 +127,7 @@ final class TombstoneDebts {
         List<Due> due = new ArrayList<>();
         ranges.forEach((id, range) -> {
             if (range.skips >= range.price) {
-                ByteBuffer to = id.to();
-                due.add(new Due(id.table(), range.from, to == null ? null : to.array(), range.skips, range.horizon));
+                due.add(new Due(id.table(), range.from, range.to, range.skips, range.horizon));
             }
         });
         if (due.isEmpty()) {
@@ -147,7 +148,7 @@ final class TombstoneDebts {
         }
     }
 
-    /** Clears a debt, because its range has been compacted or cannot be compacted. */
+    /** Clears a debt and those inside its range, because that range has been compacted or cannot be compacted. */
     synchronized void clear(Due debt, long horizon) {
         Account account = find(debt);
         Account table = tables.get(debt.table());
@@ -158,9 +159,15 @@ final class TombstoneDebts {
         account.skips = 0;
         account.price = MIN_PRICE;
         account.horizon = horizon;
-        if (debt.from() == null) {
-            ranges.keySet().removeIf(id -> id.table().equals(debt.table()));
-        }
+        ranges.entrySet()
+                .removeIf(other -> other.getKey().table().equals(debt.table())
+                        && !other.getValue().equals(account)
+                        && covers(debt, other.getValue()));
+    }
+
+    private static boolean covers(Due debt, Account range) {
+        return Arrays.compareUnsigned(debt.from(), range.from) <= 0
+                && (debt.to() == null || (range.to != null && Arrays.compareUnsigned(range.to, debt.to()) <= 0));
     }
 
     @GuardedBy("this")
