@@ -39,8 +39,8 @@ public final class Compactor implements AutoCloseable {
     private volatile boolean closing;
 
     /**
-     * Creates the compactor. While the store is busy, the compactor pauses after each step for the step's duration
-     * multiplied by {@code restFactor}, unless it must {@linkplain Compaction#restingNanos keep pace} with the writes.
+     * Creates the compactor. While the store is busy, the compactor pauses after each step for the step's
+     * {@linkplain Compaction#baseStepNanos base duration} multiplied by {@code restFactor}.
      */
     public Compactor(Host host, Store store, int restFactor) {
         this.clock = host.clock();
@@ -139,7 +139,7 @@ public final class Compactor implements AutoCloseable {
                         .addKeyValue("compact-revision", store.compactedDone())
                         .log("finished scheduled compaction");
             } else {
-                agent.schedule(pauseNanos(compaction.restingNanos()), this::step);
+                agent.schedule(pauseNanos(compaction.baseStepNanos()), this::step);
             }
         }
     }

@@ -108,7 +108,7 @@ public final class QuotaSize {
                     .addKeyValue("quota-size-bytes", bytes)
                     .addKeyValue("tested-size-bytes", options.testedBytes())
                     .log("the backend quota exceeds the tested size of this member's store; "
-                            + "to stay within it, set --quota-backend-bytes to that size on all members");
+                            + "if the data is smaller, set --quota-backend-bytes to that size on all members");
         }
     }
 

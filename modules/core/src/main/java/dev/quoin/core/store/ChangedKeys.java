@@ -25,8 +25,7 @@ final class ChangedKeys implements AutoCloseable {
     ChangedKeys(StoreView view, KeyRange range, long revision) {
         this.range = range;
         this.revision = revision;
-        // There is no upper bound, because a partly committed revision has changed keys too.
-        log = view.backend().cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null);
+        log = view.logAfter(revision);
     }
 
     /** Reads a few more rows, and returns true if the collection is complete. */

@@ -32,9 +32,6 @@ public final class Compaction {
     private long stepBegan;
     private long stepNanos;
 
-    /** The rows that must still be processed to keep pace with the writes. */
-    private long owedRows;
-
     private long lastRows;
 
     /** True between the first and the last step of a compaction. */
@@ -85,12 +82,9 @@ public final class Compaction {
         return stepNanos;
     }
 
-    /**
-     * Returns the part of {@link #stepNanos} for which the compactor may rest. It excludes the rows that were added to
-     * keep pace, and is 0 if even they were not enough.
-     */
-    public long restingNanos() {
-        return owedRows > 0 ? 0 : stepNanos * rowsPerStep / Math.max(rowsPerStep, lastRows);
+    /** Returns {@link #stepNanos} without the time for the rows that were added to keep pace with the writes. */
+    public long baseStepNanos() {
+        return stepNanos * rowsPerStep / Math.max(rowsPerStep, lastRows);
     }
 
     /** One step, run by the store inside a transaction. */
@@ -121,7 +115,7 @@ public final class Compaction {
             upTo = store.compacted();
             store.beginRemoval(upTo);
             long changes = store.takeChanges();
-            owedRows = isUnderWay ? owedRows + (long) (ROWS_PER_CHANGE * changes) : 0;
+            long owedRows = isUnderWay ? (long) (ROWS_PER_CHANGE * changes) : 0;
             long maxRows = Math.clamp(owedRows, rowsPerStep, (long) MAX_GROWTH * rowsPerStep);
             try (Cursor rows = txn.cursor(Tables.LOG, position, LogRow.lowerBound(upTo + 1))) {
                 boolean on = rows.first();
@@ -135,7 +129,6 @@ public final class Compaction {
                     removeDeletion(txn, row);
                     on = rows.next();
                 }
-                owedRows = Math.max(0, owedRows - seen);
                 lastRows = seen;
                 isUnderWay = on;
                 if (!on) {

@@ -114,7 +114,7 @@ final class KeyCount {
         Correction(StoreView view, KeyRange range, long revision) {
             this.view = view;
             this.range = range;
-            rows = view.backend().cursor(Tables.LOG, LogRow.lowerBound(revision + 1), null);
+            rows = view.logAfter(revision);
             on = rows.first();
         }
 

@@ -248,6 +248,14 @@ public class StoreView implements AutoCloseable {
         return scan(range, atRevision, false, true);
     }
 
+    /**
+     * Opens the revision log after a revision, including a partly committed one. Without the upper bound, the backend
+     * would pass all rows that were written after this view was opened.
+     */
+    final Cursor logAfter(long atRevision) {
+        return backend().cursor(Tables.LOG, LogRow.lowerBound(atRevision + 1), LogRow.lowerBound(revision() + 2));
+    }
+
     final Cursors cursors(boolean once) {
         return once ? backend()::sweep : backend()::cursor;
     }

@@ -34,7 +34,8 @@ import dev.quoin.api.host.Knobs;
  * @param burstSyncFactor multiplies the entries between store syncs at more than 1,000 entries/s. Small writes then
  *     need fewer merges of files, but a restart after a crash replays more of them
  * @param stepRows the rows per step of a compaction or of building the version index. A step blocks writes for well
- *     under 1 ms. Like the other batch sizes below, this is a knob so that small tests cross it, and is at least 1
+ *     under 1 ms, unless a compaction must keep pace with heavy writes. Like the other batch sizes below, this is a
+ *     knob so that small tests cross it, and is at least 1
  * @param sliceKeys the upper limit for the keys that one step of a range reads, if it is below the default
  * @param leaseBatch the leases per step of a take-over or of the search for expired leases. It also caps the
  *     revocations per tick and the leases per checkpoint request
