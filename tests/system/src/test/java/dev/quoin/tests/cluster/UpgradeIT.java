@@ -94,6 +94,25 @@ class UpgradeIT {
         }
     }
 
+    /** A newer storage engine can write files that the earlier one takes for damaged. Small files may not show that. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("cases")
+    void downgradedMemberReadsItsStore(Path previous, String backend) {
+        Assumptions.assumeTrue(previous.toString().contains("d3492a7b"), "earlier releases need steps to downgrade");
+        try (Members members = Members.initialMembers(directory, SIZE)
+                .each(spec -> spec.flag("--backend", backend))
+                .start()) {
+            Member member = members.get(0);
+            try (MemberClient client = member.client(TIMEOUT)) {
+                for (int i = 0; i < 3 * PUTS; i++) {
+                    client.put("%04d".formatted(i % (2 * PUTS)).repeat(100), "value".repeat(100));
+                }
+            }
+            restart(member, ServerProgram.quoin(previous));
+            members.requireEqualHashes(member.revision());
+        }
+    }
+
     /** Log format 3 must wait for the last member, even while that member is down. Turning it off is the way back. */
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("lastWithoutCompressedLog")
