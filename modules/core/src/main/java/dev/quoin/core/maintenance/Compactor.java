@@ -35,6 +35,7 @@ public final class Compactor implements AutoCloseable {
     private final List<Waiting> waiting = new ArrayList<>();
     private long begun = -1;
     private long steppingSince = -1;
+    private boolean isResting;
     private volatile long lastCommit;
     private volatile boolean closing;
 
@@ -122,8 +123,14 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
+    private void stepAfterRest() {
+        isResting = false;
+        step();
+    }
+
+    /** A compaction that arrives during a rest waits for its end, so that it cannot take the time of the writes. */
     private void step() {
-        if (compaction.isPending()) {
+        if (!isResting && compaction.isPending()) {
             if (steppingSince < 0) {
                 steppingSince = clock.nanoTime();
             }
@@ -139,7 +146,8 @@ public final class Compactor implements AutoCloseable {
                         .addKeyValue("compact-revision", store.compactedDone())
                         .log("finished scheduled compaction");
             } else {
-                agent.schedule(pauseNanos(compaction.baseStepNanos()), this::step);
+                isResting = true;
+                agent.schedule(pauseNanos(compaction.baseStepNanos()), this::stepAfterRest);
             }
         }
     }
