@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects from the revision log the keys of a range that existed at a revision, and have changed since. */
+/** Collects from the revision log the keys of a range that have changed since a revision. */
 final class ChangedKeys implements AutoCloseable {
     private static final int ROWS_PER_TURN = 16;
 
@@ -37,8 +37,9 @@ final class ChangedKeys implements AutoCloseable {
         on = on || rows.first();
         for (int seen = 0; on && seen < ROWS_PER_TURN && bytes <= MAX_BYTES; seen++, on = rows.next()) {
             LogRow row = LogRow.read(rows.key(), rows.value());
-            if (row.previous() != 0 && row.previous() <= revision && range.contains(row.key())) {
-                versions.put(row.key(), row.previous());
+            if (row.previous() <= revision
+                    && range.contains(row.key())
+                    && versions.putIfAbsent(row.key(), row.previous()) == null) {
                 bytes += BYTES_PER_ENTRY + row.key().length;
             }
         }
@@ -51,7 +52,10 @@ final class ChangedKeys implements AutoCloseable {
         return bytes <= MAX_BYTES;
     }
 
-    /** Returns the changed keys in a part of the range, each with the revision of its visible version. */
+    /**
+     * Returns the changed keys in a part of the range, each with the revision of its visible version. That is 0 if the
+     * log shows the key as new. It may still have existed, because etcd can delete and put a key in one revision.
+     */
     NavigableMap<byte[], Long> within(KeyRange part) {
         byte[] to = part.to();
         return to == null ? versions.tailMap(part.from(), true) : versions.subMap(part.from(), true, to, false);

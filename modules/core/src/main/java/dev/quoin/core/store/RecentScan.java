@@ -50,7 +50,11 @@ final class RecentScan implements KeyScan {
             Map.Entry<byte[], Long> changed = change;
             if (changed != null && (!isOnHead || precedesHead(changed.getKey()))) {
                 change = changes.hasNext() ? changes.next() : null;
-                record = lookUp(changed.getKey(), changed.getValue());
+                ByteBuffer version = lookUp(changed.getKey(), changed.getValue());
+                if (version == null) {
+                    continue;
+                }
+                record = version;
                 return true;
             }
             if (!isOnHead) {
@@ -69,7 +73,10 @@ final class RecentScan implements KeyScan {
         return descending ? order < 0 : order > 0;
     }
 
-    private ByteBuffer lookUp(byte[] key, long modRevision) {
+    private @Nullable ByteBuffer lookUp(byte[] key, long modRevision) {
+        if (modRevision == 0) {
+            return owner.past(key, revision);
+        }
         byte[] version = owner.backend().getArray(Tables.HISTORY, HistoryKey.of(key, modRevision));
         if (version == null || version.length == 0) {
             throw new StorageException(

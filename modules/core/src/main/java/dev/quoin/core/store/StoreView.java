@@ -151,7 +151,8 @@ public class StoreView implements AutoCloseable {
                 : backend().get(Tables.HISTORY, HistoryKey.of(key, modRevision));
     }
 
-    private @Nullable ByteBuffer past(byte[] key, long atRevision) {
+    /** Returns a copy of the version in the history table that is visible at a revision, or null. */
+    final @Nullable ByteBuffer past(byte[] key, long atRevision) {
         byte[] bound = HistoryKey.lowerBound(key);
         try (Cursor rows = backend().cursor(Tables.HISTORY, bound, HistoryKey.of(key, 0))) {
             if (!rows.seek(HistoryKey.of(key, atRevision)) || !rows.value().hasRemaining()) {

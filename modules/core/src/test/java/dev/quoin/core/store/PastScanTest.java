@@ -83,6 +83,22 @@ class PastScanTest {
         requireList(revision, expected, descending);
     }
 
+    /** An etcd member can log such a transaction. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keyThatALaterRevisionDeletedAndPutIsListed(boolean descending) {
+        put(key(1));
+        put(key(2));
+        long revision = store.revision();
+        NavigableMap<String, Long> expected = new TreeMap<>(model);
+        StoreTxn txn = store.begin();
+        txn.delete(key(1).getBytes(UTF_8));
+        txn.put(key(1).getBytes(UTF_8), Keys.EMPTY, 0, 0, 0);
+        commit(txn);
+        put(key(3));
+        requireList(revision, expected, descending);
+    }
+
     private void requireList(long revision, NavigableMap<String, Long> expected, boolean descending) {
         List<Map.Entry<String, Long>> listed = new ArrayList<>();
         try (StoreView view = store.openView();
