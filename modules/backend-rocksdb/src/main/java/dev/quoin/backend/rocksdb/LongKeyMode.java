@@ -13,14 +13,14 @@ import org.rocksdb.RocksDBException;
  * Keeps the indexes of a store with long keys out of memory. Used only by the writer thread.
  *
  * <p>The top level of each file's index is normally pinned in the cache, which saves about 15% of a get's CPU time.
- * With keys of up to 1 KiB, that level is below 1% of the file. With longer keys it can be as large as the keys, and
- * memory would grow with the store. The first long key therefore changes the options before it can reach a file, and a
- * marker file keeps that choice across restarts. The marker affects only memory use, so it is not synced.
+ * With keys of up to 512 bytes, that level is below 1% of the file. With longer keys it can be as large as the keys,
+ * and memory would grow with the store. The first long key therefore changes the options before it can reach a file,
+ * and a marker file keeps that choice across restarts. The marker affects only memory use, so it is not synced.
  */
 final class LongKeyMode {
     private static final System.Logger LOG = System.getLogger(LongKeyMode.class.getName());
 
-    private static final int MAX_SHORT_KEY = 1024;
+    private static final int MAX_SHORT_KEY = 512;
     static final String MARKER = "LONG-KEYS";
 
     /** An index then stores a long shared prefix once for this many keys. */

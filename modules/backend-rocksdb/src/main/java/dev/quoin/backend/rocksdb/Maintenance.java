@@ -229,5 +229,11 @@ final class Maintenance {
     synchronized void stop() {
         stopped = true;
         running.forEach(options -> options.setCanceled(true));
+        if (!running.isEmpty()) {
+            // A canceled compaction that is queued would still wait for RocksDB's own.
+            store.db().abortAllCompactions();
+            // The last flush may need a compaction to end a write stall.
+            store.db().resumeAllCompactions();
+        }
     }
 }

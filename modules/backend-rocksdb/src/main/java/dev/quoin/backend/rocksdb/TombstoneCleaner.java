@@ -46,6 +46,9 @@ final class TombstoneCleaner {
     /** The store is quiet if it commits less than this in a period. */
     private static final long QUIET_BYTES = 256 << 10;
 
+    /** Writes are heavy if they commit more than this in a period. */
+    private static final long HEAVY_BYTES = 32 << 20;
+
     /** A quiet store ignores fewer deletions in a table, which cost a cursor at most about 5 ms. */
     private static final long MANY_DELETIONS = 50_000;
 
@@ -63,6 +66,8 @@ final class TombstoneCleaner {
 
     /** The store's sequence number when each table was last examined. Owned by the thread. */
     private final Map<ColumnFamilyHandle, Long> examinedAt = new HashMap<>();
+
+    private long bytesInLastPeriod;
 
     TombstoneCleaner(
             RocksdbStore store,
@@ -96,7 +101,8 @@ final class TombstoneCleaner {
             while (store.debts().await(compacted ? REST_NANOS : 0, periodEnd - System.nanoTime())) {
                 compacted = store.debts().due().stream().anyMatch(debt -> attempt(() -> settle(debt)));
                 if (System.nanoTime() - periodEnd >= 0) {
-                    if (committedBytes.getAsLong() - bytes < QUIET_BYTES) {
+                    bytesInLastPeriod = committedBytes.getAsLong() - bytes;
+                    if (bytesInLastPeriod < QUIET_BYTES) {
                         attempt(this::compactMostlyDeleted);
                     }
                     bytes = committedBytes.getAsLong();
@@ -132,8 +138,14 @@ final class TombstoneCleaner {
 
     private boolean settle(Due debt) throws RocksDBException {
         ColumnFamilyHandle family = store.families().of(debt.table());
-        long bytes = rewrittenBytes(family, debt);
+        long tableBytes = store.db().getLongProperty(family, "rocksdb.live-sst-files-size");
+        long inside = bytesInside(family, debt, tableBytes);
+        long bytes = Math.min(tableBytes, inside + OTHER_FILES * fileSize);
         long price = TombstoneDebts.MIN_PRICE + bytes / BYTES_PER_SKIP;
+        if (bytesInLastPeriod > HEAVY_BYTES && inside > fileSize) {
+            // A long compaction would occupy the thread that keeps level 0 small, and writes would stall.
+            price += debt.skips();
+        }
         if (debt.skips() < price) {
             store.debts().defer(debt, price);
             return false;
@@ -151,16 +163,14 @@ final class TombstoneCleaner {
         return compacts;
     }
 
-    private long rewrittenBytes(ColumnFamilyHandle family, Due debt) throws RocksDBException {
-        long table = store.db().getLongProperty(family, "rocksdb.live-sst-files-size");
+    private long bytesInside(ColumnFamilyHandle family, Due debt, long tableBytes) {
         if (debt.from() == null || Arrays.compareUnsigned(debt.from(), AFTER_USUAL_KEYS) >= 0) {
-            return table;
+            return tableBytes;
         }
         try (Slice from = new Slice(debt.from());
                 Slice to = new Slice(debt.to() == null ? AFTER_USUAL_KEYS : debt.to())) {
-            long inside = store.db()
+            return store.db()
                     .getApproximateSizes(family, List.of(new Range(from, to)), SizeApproximationFlag.INCLUDE_FILES)[0];
-            return Math.min(table, inside + OTHER_FILES * fileSize);
         }
     }
 
@@ -172,10 +182,13 @@ final class TombstoneCleaner {
         return oldestView == 0 ? latest : oldestView;
     }
 
-    /** Returns true if a flush and a compaction leave the volume's reserve untouched. */
+    /**
+     * Returns true if a flush and a compaction's output leave the volume's reserve untouched. The input does not count
+     * as freed, because a cursor or a snapshot transfer may keep its files.
+     */
     private boolean fits(long bytes) throws RocksDBException {
         diskSpace.refresh();
-        return diskSpace.left() > maintenance.unflushed() + Math.min(bytes, 2 * diskSpace.maxCompactionStep());
+        return diskSpace.left() > maintenance.unflushed() + bytes;
     }
 
     private boolean compactMostlyDeleted() throws RocksDBException {
@@ -183,12 +196,15 @@ final class TombstoneCleaner {
         for (ColumnFamilyHandle family : store.families().all()) {
             // Each deletion has a sequence number. The estimate opens every file, so it waits until enough have passed.
             if (horizon - examinedAt.getOrDefault(family, 0L) >= MANY_DELETIONS) {
-                examinedAt.put(family, horizon);
                 LiveDataEstimate estimate = LiveDataEstimate.ofFiles(store.db(), family)
                         .plus(LiveDataEstimate.ofMemtables(store.db(), family, 0));
-                if (estimate.deletions() >= Math.max(MANY_DELETIONS, estimate.bytes() / BYTES_PER_DELETION)
-                        && estimate.isMostlyDeleted()
-                        && fits(estimate.bytes())) {
+                boolean isDue = estimate.isMostlyDeleted()
+                        && estimate.deletions() >= Math.max(MANY_DELETIONS, estimate.bytes() / BYTES_PER_DELETION);
+                if (isDue && !fits(estimate.bytes())) {
+                    continue;
+                }
+                examinedAt.put(family, horizon);
+                if (isDue) {
                     maintenance.compact(family, null, null);
                 }
             }

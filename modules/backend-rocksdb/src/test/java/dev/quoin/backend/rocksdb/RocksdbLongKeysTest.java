@@ -36,17 +36,17 @@ class RocksdbLongKeysTest implements StorageFixture {
     @Test
     void firstLongKeyUnpinsIndexesAcrossRestarts() throws IOException {
         try (StorageBackend backend = open()) {
-            put(backend, new byte[1024], 1);
+            put(backend, new byte[512], 1);
             assertThat(optionsInForce()).contains(PINNED).doesNotContain(EVICTABLE);
 
-            put(backend, new byte[1025], 2);
+            put(backend, new byte[513], 2);
             assertThat(optionsInForce()).contains(EVICTABLE).doesNotContain(PINNED);
         }
         try (StorageBackend backend = open();
                 ReadView view = backend.openView()) {
             assertThat(optionsInForce()).contains(EVICTABLE).doesNotContain(PINNED);
-            assertThat(view.getArray(ONE, new byte[1024])).containsExactly(1);
-            assertThat(view.getArray(ONE, new byte[1025])).containsExactly(2);
+            assertThat(view.getArray(ONE, new byte[512])).containsExactly(1);
+            assertThat(view.getArray(ONE, new byte[513])).containsExactly(2);
         }
     }
 
