@@ -63,9 +63,19 @@ final class SplitDetector {
 
         int sum;
         long waitsSince;
+
+        /** False until a report of this peer has been compared. A peer on another log does not know that it is. */
+        boolean isCompared;
+
         boolean differs;
         boolean objects;
         boolean isWitness;
+
+        void compared(boolean isDifferent) {
+            differs = isDifferent;
+            position = 0;
+            isCompared = true;
+        }
     }
 
     /** @param onceRead runs a task after a read barrier, unless that fails */
@@ -92,8 +102,8 @@ final class SplitDetector {
     }
 
     /**
-     * Returns true once this process has caught up, and either a majority of the voters has been on its side or an
-     * election timeout has passed since.
+     * Returns true once this process has caught up, and has found a majority of the voters on its log. After an
+     * election timeout, it is enough to have compared the peers that have reported.
      */
     boolean hasConsultedPeers() {
         return hasConsultedPeers;
@@ -116,7 +126,9 @@ final class SplitDetector {
         if (peer.position == 0) {
             peer.position = position;
             peer.sum = in.getInt();
-            peer.waitsSince = now;
+            // A starting member does not wait for its reader to reach the position.
+            peer.waitsSince = hasConsultedPeers ? now : now - options.electionNanos();
+            peer.isCompared |= position == 0;
         }
         decide(now);
     }
@@ -153,7 +165,12 @@ final class SplitDetector {
         List<Long> apart = peersThat(peer -> peer.differs || peer.objects);
         boolean hasMajority =
                 Memberships.isMajority(members, id -> id == self || (peers.containsKey(id) && !apart.contains(id)));
-        hasConsultedPeers |= isCaughtUp && (hasMajority || now - caughtUpAt >= options.electionNanos());
+        if (isCaughtUp && !hasConsultedPeers) {
+            List<Long> agreeing = peersThat(peer -> peer.isCompared && !peer.differs && !peer.objects);
+            hasConsultedPeers = Memberships.isMajority(members, id -> id == self || agreeing.contains(id))
+                    || (now - caughtUpAt >= options.electionNanos()
+                            && peersThat(peer -> !peer.isCompared).isEmpty());
+        }
         List<Long> witnesses = peersThat(peer -> peer.isWitness);
         if (apart.isEmpty() || hasMajority) {
             obstacle = "";
@@ -180,14 +197,12 @@ final class SplitDetector {
     private void compare(Peer peer, Progress own, long now) {
         long position = peer.position;
         if (position != 0 && position <= own.position()) {
-            peer.differs = feeder.history().contradicts(position, peer.sum);
-            peer.position = 0;
+            peer.compared(feeder.history().contradicts(position, peer.sum));
         } else if (position != 0 && now - peer.waitsSince > options.electionNanos()) {
             peer.waitsSince = now;
             onceRead.accept(() -> {
                 if (peer.position == position && feeder.progress().position() < position) {
-                    peer.differs = true;
-                    peer.position = 0;
+                    peer.compared(true);
                 }
             });
         }

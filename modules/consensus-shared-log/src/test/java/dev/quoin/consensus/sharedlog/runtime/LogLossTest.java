@@ -124,6 +124,29 @@ class LogLossTest {
         assertAllServe("a", "lost");
     }
 
+    /** Peers whose connections hang on the old database report their positions, and do not object. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void startingMemberNeverServesBeforeItHasComparedItsPeers(int lostWrites) {
+        startLedBy(second);
+        write(ahead, "a");
+        crash(third);
+        MemoryLog backup = log.content().copy();
+        for (int i = 0; i < lostWrites; i++) {
+            write(ahead, "lost " + i);
+        }
+        log.route(3, backup);
+
+        third.start();
+        for (int i = 0; i < 1000; i++) {
+            cluster.propose(third, "second winner " + i);
+            simulation.runFor(Duration.ofMillis(10));
+        }
+
+        assertThat(SimCluster.commandsOf(third)).containsExactly("a");
+        assertThat(third.node().trouble()).contains("differs from that of member 1");
+    }
+
     @Test
     void objectionEndsWhenTheLostRecordsReturn() {
         start(ahead, second, third);
