@@ -33,6 +33,8 @@ class OutageTest {
         SimMember leader = cluster.awaitLeader();
         cluster.proposeAndAwait(leader, "a", "b", "c");
         cluster.awaitAgreement();
+        // A member that is stopped before its admission cannot serve alone.
+        cluster.awaitKnownLeader();
         return leader;
     }
 
