@@ -58,7 +58,6 @@ public final class LogTrimmer implements AutoCloseable {
     private final Meters.Histogram syncs;
     private final int burstFactor;
     private long lastSync;
-    private long lastWantedSync;
     private long lastBytes;
     private long seenIndex;
     private int ticks = 1;
@@ -86,7 +85,6 @@ public final class LogTrimmer implements AutoCloseable {
                         "The duration of the background syncs that make the store durable.",
                         Meters.exponential(0.001, 2, 14));
         this.lastSync = host.clock().nanoTime();
-        this.lastWantedSync = lastSync - policy.syncPause().toNanos();
         this.agent = host.startAgent("store-sync", INBOX, () -> {});
     }
 
@@ -102,7 +100,6 @@ public final class LogTrimmer implements AutoCloseable {
     private void tick() {
         if (isDue() && !isPostponed()) {
             lastSync = host.clock().nanoTime();
-            lastWantedSync = backend.wantsSync() ? lastSync : lastWantedSync;
             // Read the byte count before the sync, so that entries applied during this sync count toward the next sync.
             lastBytes = appliedBytes.getAsLong();
             sync();
@@ -163,8 +160,7 @@ public final class LogTrimmer implements AutoCloseable {
             return nanos >= RETRY_NANOS;
         }
         // A compaction's deletions do not advance the index, so they may be unsynced although no entry is.
-        // Readers pay for any delay, so only a sync that they caused starts this pause.
-        if (host.clock().nanoTime() - lastWantedSync >= policy.syncPause().toNanos() && backend.wantsSync()) {
+        if (nanos >= policy.syncPause().toNanos() && backend.wantsSync()) {
             return true;
         }
         if (behind == 0) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param syncInterval the time after which a sync is triggered if anything was applied and the volume is nearly full.
  *     Otherwise, the time is 6 times as long
  * @param syncPause the minimum time between syncs, unless 4 times {@code syncBytes} were applied. Under load, a sync
- *     every few thousand entries costs more than the entries themselves. The backend may ask for one more in that time
+ *     every few thousand entries costs more than the entries themselves
  * @param quotaFile the file that remembers the default quota of a full store, or null
  * @param testedBytes the size up to which this member's backend has been tested; a larger quota causes a warning
  */

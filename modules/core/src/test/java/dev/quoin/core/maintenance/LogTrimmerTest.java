@@ -36,24 +36,6 @@ class LogTrimmerTest {
         }
     }
 
-    @Test
-    void backendGetsOneSyncAtOnceAndTheNextAfterAPause() {
-        MemoryBackendProvider provider = new MemoryBackendProvider();
-        try (StorageBackend memory = provider.open(
-                        provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL));
-                LogTrimmer trimmer =
-                        new LogTrimmer(host, asking(memory), new LaggingLog(host), () -> 0, StoreOptions.DEFAULT)) {
-            trimmer.start();
-            for (int i = 0; i < 2; i++) {
-                wantsSync = true;
-                host.simulation().runFor(Duration.ofMillis(400));
-                assertThat(syncs).isEqualTo(1);
-            }
-            host.simulation().runFor(Duration.ofSeconds(2));
-            assertThat(syncs).isEqualTo(2);
-        }
-    }
-
     private StorageBackend asking(StorageBackend target) {
         Class<?>[] types = {StorageBackend.class};
         return (StorageBackend) Proxy.newProxyInstance(types[0].getClassLoader(), types, (_, method, args) -> {
