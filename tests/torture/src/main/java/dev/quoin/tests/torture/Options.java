@@ -47,6 +47,9 @@ final class Options {
             "--large-megabytes",
             "--leases");
 
+    /** The options that replace the random traffic and faults with fixed steps. */
+    private static final List<String> SCRIPTS = List.of("--lossy-failovers", "--lossy-restores", "--vacuum-soak");
+
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
@@ -126,10 +129,23 @@ final class Options {
     String postgresBin = System.getProperty("quoin.postgres", "");
 
     @Option(
+            names = "--postgres-upgrade-bin",
+            paramLabel = "DIR",
+            description = "Programs to which the fault postgres-upgrade upgrades (default: the same version).")
+    @Nullable
+    Path postgresUpgradeBin;
+
+    @Option(
             names = "--lossy-failovers",
             paramLabel = "N",
             description = "Runs only N promotions of a standby that lacks writes, each with new members.")
     int lossyFailovers;
+
+    @Option(
+            names = "--lossy-restores",
+            paramLabel = "N",
+            description = "Runs only N restores of a backup that lacks writes, each with new members.")
+    int lossyRestores;
 
     @Option(names = "--vacuum-soak", description = "Runs only puts and VACUUM FREEZE, and prints size and latency.")
     boolean vacuumSoak;
@@ -317,25 +333,30 @@ final class Options {
     }
 
     private void validatePostgres(ParseResult given) {
-        for (String option : List.of("--postgres", "--postgres-bin", "--lossy-failovers", "--vacuum-soak")) {
+        for (String option : List.of("--postgres", "--postgres-bin", "--postgres-upgrade-bin")) {
             require(!given.hasMatchedOption(option) || log() == Setup.Log.POSTGRES, option + " needs --log postgres");
         }
-        if (given.hasMatchedOption("--lossy-failovers")) {
-            require(lossyFailovers > 0, "--lossy-failovers must be at least 1, not " + lossyFailovers);
-            require(members > 1, "--lossy-failovers needs 3 or 5 members");
-            require(postgres.isManual(), "--lossy-failovers needs --postgres standbys or pgbouncer");
-            require(!vacuumSoak, "--lossy-failovers and --vacuum-soak exclude each other");
+        List<String> scripts = SCRIPTS.stream().filter(given::hasMatchedOption).toList();
+        require(scripts.size() <= 1, String.join(" and ", scripts) + " exclude each other");
+        for (String script : scripts) {
+            require(log() == Setup.Log.POSTGRES, script + " needs --log postgres");
+            for (String option : List.of("--faults", "--traffic", "--etcd-validator")) {
+                require(!given.hasMatchedOption(option), option + " and " + script + " exclude each other");
+            }
         }
-        for (String option : List.of("--faults", "--traffic", "--etcd-validator")) {
-            require(
-                    !hasScript() || !given.hasMatchedOption(option),
-                    option + " excludes --lossy-failovers and --vacuum-soak");
-        }
+        Map.of("--lossy-failovers", lossyFailovers, "--lossy-restores", lossyRestores)
+                .forEach((option, count) -> {
+                    if (given.hasMatchedOption(option)) {
+                        require(count > 0, option + " must be at least 1, not " + count);
+                        require(members > 1, option + " needs 3 or 5 members");
+                        require(postgres.isManual(), option + " needs --postgres standbys or pgbouncer");
+                    }
+                });
     }
 
     /** Returns true if the run has fixed steps instead of random traffic and faults. */
     boolean hasScript() {
-        return lossyFailovers > 0 || vacuumSoak;
+        return lossyFailovers > 0 || lossyRestores > 0 || vacuumSoak;
     }
 
     private void validateFeatures(ParseResult given) {

@@ -10,6 +10,7 @@ import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.machine.SkippedFsync;
 import dev.quoin.tests.torture.machine.Volume;
 import dev.quoin.tests.torture.machine.WallClock;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -29,6 +30,7 @@ final class Plan {
     private final boolean volumes;
     private final boolean replicated;
     private final @Nullable Peer etcd;
+    private final @Nullable PostgresPrograms newestPostgres;
     private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     private final Map<Fault, String> omitted = new EnumMap<>(Fault.class);
 
@@ -42,6 +44,7 @@ final class Plan {
         volumes = sandboxed && Volume.isSupported();
         Options.require(
                 options.log() != Setup.Log.POSTGRES || PostgresPrograms.find().isPresent(), PostgresPrograms.missing());
+        newestPostgres = options.log() == Setup.Log.POSTGRES ? findNewestPostgres(options) : null;
         Options.require(
                 options.skipFsync == null || SkippedFsync.isSupported(), "--skip-fsync needs a C compiler (cc)");
         Options.require(
@@ -66,6 +69,15 @@ final class Plan {
             }
         }
         omitted.forEach((fault, what) -> Options.require(all, "the fault " + fault + " needs " + what));
+    }
+
+    private static PostgresPrograms findNewestPostgres(Options options) {
+        Path bin = options.postgresUpgradeBin;
+        if (bin == null) {
+            return PostgresPrograms.find().orElseThrow();
+        }
+        Options.require(Files.isExecutable(bin.resolve("pg_upgrade")), "no pg_upgrade in " + bin.toAbsolutePath());
+        return new PostgresPrograms(bin.toAbsolutePath());
     }
 
     Set<Fault> faults() {
@@ -108,6 +120,7 @@ final class Plan {
                 options.log(),
                 options.logServer,
                 options.postgres,
+                newestPostgres,
                 encrypted,
                 options.tls,
                 flags,
@@ -172,6 +185,9 @@ final class Plan {
             case POSTGRES -> unless(postgres, "--log postgres");
             case STANDBYS -> unless(replicated, "--postgres standbys, pgbouncer or patroni");
             case MANUAL_FAILOVER -> unless(options.postgres.isManual(), "--postgres standbys or pgbouncer");
+            case ADMINISTRATOR ->
+                missing(Fault.Need.MANUAL_FAILOVER)
+                        .or(() -> unless(!options.etcdValidator, "a run without --etcd-validator"));
             case FENCING ->
                 unless(options.log().isShared() && options.previous == null, "a shared log, without --upgrade-from")
                         .or(() -> noPeers);

@@ -9,6 +9,7 @@ import dev.quoin.tests.torture.drill.Archive;
 import dev.quoin.tests.torture.drill.Drill;
 import dev.quoin.tests.torture.drill.Episode;
 import dev.quoin.tests.torture.drill.LossyFailover;
+import dev.quoin.tests.torture.drill.LossyRestore;
 import dev.quoin.tests.torture.drill.VacuumSoak;
 import dev.quoin.tests.torture.fault.Nemesis;
 import dev.quoin.tests.torture.machine.Shell;
@@ -87,11 +88,15 @@ final class Run {
         }
         cluster.createMachines();
         SplittableRandom seed = new SplittableRandom(options.seed);
+        for (int i = 0; i < options.lossyRestores; i++) {
+            new LossyRestore(cluster, journal, options.availability, seed.split())
+                    .run(i % 2 == 0 ? LossyRestore.Source.BASE_BACKUP : LossyRestore.Source.DUMP);
+        }
         boolean outgrew = false;
         for (int i = 0; i < options.lossyFailovers; i++) {
             outgrew |= new LossyFailover(cluster, journal, options.availability, seed.split()).run();
         }
-        if (!outgrew) {
+        if (options.lossyFailovers > 0 && !outgrew) {
             journal.abort("no forked log outgrew the lost log, so no fork was tested: raise --lossy-failovers");
         }
     }

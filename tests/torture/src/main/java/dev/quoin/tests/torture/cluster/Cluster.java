@@ -114,6 +114,7 @@ public final class Cluster implements AutoCloseable {
             while (!closed) {
                 journal.sleep(CHECK_INTERVAL);
                 machines.forEach(Member::checkProcess);
+                machines.forEach(Member::restartOnReplacedLog);
             }
         });
     }
@@ -378,8 +379,13 @@ public final class Cluster implements AutoCloseable {
         int megabytes = setup.volumeMegabytes();
         return switch (setup.postgres()) {
             case SINGLE -> new SinglePostgres(address, secretFile("postgres-password", PostgresServer.PASSWORD));
-            case STANDBYS -> new ManualPostgres(setup.directory(), network(), megabytes, false);
-            case PGBOUNCER -> new ManualPostgres(setup.directory(), network(), megabytes, true);
+            case STANDBYS, PGBOUNCER ->
+                new ManualPostgres(
+                        setup.directory(),
+                        network(),
+                        megabytes,
+                        setup.postgres() == Setup.Topology.PGBOUNCER,
+                        Objects.requireNonNull(setup.newestPostgres()));
             case PATRONI -> new PatroniPostgres(setup.directory(), network(), megabytes, setup.distribution());
         };
     }
@@ -401,7 +407,8 @@ public final class Cluster implements AutoCloseable {
     /** Lets two of three machines send snapshots as files, although their stores are small. The third sends rows. */
     private String javaOptions(Member member) {
         return "-XX:ErrorFile=" + setup.directory().resolve("crash-%p.log")
-                + (member.host() % 3 == 0 ? " " : " -Dquoin.tuning=core.files-above-bytes=1 ") + setup.javaOptions();
+                + (member.host() % 3 == 0 ? " " : " -Dquoin.tuning=core.files-above-bytes=1 ")
+                + (service == null ? "" : service.javaOptions() + " ") + setup.javaOptions();
     }
 
     private String secretFile(String name, String content) {

@@ -7,6 +7,7 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
@@ -36,6 +37,7 @@ public final class Member {
     /** The text in the error of a process whose log is shorter than its member has reported. */
     public static final String STALE_DATA_ERROR = "is a copy or was rolled back";
 
+    private static final String REPLACED_LOG_ERROR = "the log's table was replaced by a copy";
     private static final int METRICS_TIMEOUT_MILLIS = 3000;
 
     private final int host;
@@ -51,6 +53,10 @@ public final class Member {
     private final MemberLog log;
     private final LeaderTrouble leaderTrouble;
     private volatile @Nullable Incarnation process;
+
+    /** The process that was running when the log's table was last replaced. */
+    private @Nullable Incarnation onReplacedLog;
+
     private boolean mayFail;
     private boolean stale;
     private int starts;
@@ -184,6 +190,35 @@ public final class Member {
         process().ifPresent(running -> running.setMayFail(true));
     }
 
+    /**
+     * Allows the current process, but no later one, to exit because a copy has replaced the log's table. The cluster
+     * then restarts the member, as a service manager would.
+     */
+    public synchronized void expectReplacedLog() {
+        onReplacedLog = process;
+    }
+
+    /** A process that may fail is left alone, because the fault that affects it also restarts it. */
+    synchronized void restartOnReplacedLog() {
+        if (hasExitedOnReplacedLog() && !process().orElseThrow().mayFail()) {
+            journal.event("  " + this + " has exited because of the replaced table, and starts again");
+            journal.count("restarts on a replaced table", 1);
+            kill();
+            start();
+        }
+    }
+
+    private boolean hasExitedOnReplacedLog() {
+        return process == onReplacedLog && hasExited() && exitCode() == 3 && log.contains(REPLACED_LOG_ERROR);
+    }
+
+    /** Runs a command of the server's program on this machine, with the member's settings. */
+    public CommandResult run(String subcommand, Duration timeout) {
+        List<String> insertSubcommand =
+                List.of("sh", "-c", "program=$1; shift; exec \"$program\" \"$0\" \"$@\"", subcommand);
+        return spec.through(insertSubcommand).command().through(enterHost).run("", timeout);
+    }
+
     /** Starts a process, without waiting until it is ready. */
     public synchronized void start() {
         if (process != null) {
@@ -264,7 +299,7 @@ public final class Member {
     /** Reports an exit that no fault justifies, and any {@code OutOfMemoryError}. */
     synchronized void checkProcess() {
         Incarnation running = process;
-        boolean exited = running != null && !running.mayFail() && hasExited();
+        boolean exited = running != null && !running.mayFail() && hasExited() && !hasExitedOnReplacedLog();
         for (String line : log.newLines()) {
             leaderTrouble.logged(toString(), line);
             if (line.contains("ready to serve client requests")) {

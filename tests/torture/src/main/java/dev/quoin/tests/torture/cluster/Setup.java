@@ -1,6 +1,7 @@
 package dev.quoin.tests.torture.cluster;
 
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param auth true if the clients log in with passwords
  * @param backends the backends, which are assigned to the machines in turn
  * @param logServer the shell command that runs the log's server, or null
+ * @param newestPostgres the target of a major upgrade, or null if the log is not in PostgreSQL
  * @param tls true to require certificates from clients and peers. It excludes {@code network}.
  * @param flags member flags, which override all others
  * @param network true to give each machine its own network namespace
@@ -37,6 +39,7 @@ public record Setup(
         Log log,
         @Nullable String logServer,
         Topology postgres,
+        @Nullable PostgresPrograms newestPostgres,
         boolean encrypted,
         boolean tls,
         Map<String, String> flags,

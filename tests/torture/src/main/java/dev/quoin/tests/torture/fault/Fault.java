@@ -34,6 +34,11 @@ public enum Fault {
     STANDBY_LOSS(Layer.LOG_SERVICE, Need.STANDBYS, true, PostgresFaults::loseStandby),
     FAILOVER(Layer.LOG_SERVICE, Need.STANDBYS, true, PostgresFaults::failOver),
     FORMER_PRIMARY(Layer.LOG_SERVICE, Need.MANUAL_FAILOVER, false, PostgresFaults::bringBackPrimary),
+    POSTGRES_UPGRADE(Layer.LOG_SERVICE, Need.ADMINISTRATOR, true, AdministratorFaults::upgrade),
+    DUMP_RESTORE(Layer.LOG_SERVICE, Need.ADMINISTRATOR, true, AdministratorFaults::dumpAndRestore),
+    POINT_IN_TIME_RESTORE(Layer.LOG_SERVICE, Need.ADMINISTRATOR, true, AdministratorFaults::recoverBaseBackup),
+    ADDRESS_CHANGE(Layer.LOG_SERVICE, Need.ADMINISTRATOR, true, AdministratorFaults::changeAddress),
+    FAILING_PROXY(Layer.LOG_SERVICE, Need.ADMINISTRATOR, true, AdministratorFaults::failProxy),
     CLONE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::cloneMember),
     WIPE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::wipe),
     COPY(Layer.MEMBERSHIP, Need.RAFT_PEER_LINKS, false, StaleDataFaults::copy),
@@ -66,6 +71,8 @@ public enum Fault {
         POSTGRES,
         STANDBYS,
         MANUAL_FAILOVER,
+        /** The servers of {@link #MANUAL_FAILOVER}, and rounds that may take long and restart all members. */
+        ADMINISTRATOR,
         /** Several members of the current version on a shared log. */
         FENCING,
         /** Several voters, which all run the Raft engine of the distribution under test. */
@@ -104,6 +111,14 @@ public enum Fault {
         if (this == BLACKOUT || second == UPGRADE || runsAlone() || second.runsAlone()) {
             return false;
         }
+        if (this == UPGRADE && second.need == Need.ADMINISTRATOR) {
+            // The members that are not upgraded yet have known bugs in these situations.
+            return false;
+        }
+        if ((replacesTable() && second.changesMembership()) || (changesMembership() && second.replacesTable())) {
+            // The move to a copy needs every member, so a member that has lost its data blocks it by design.
+            return false;
+        }
         if (sameVictim || second == BLACKOUT) {
             return sharesVictim && layer != second.layer;
         }
@@ -114,6 +129,10 @@ public enum Fault {
     /** Returns true if another fault could make this one undetectable, by keeping reports from the victim's peers. */
     private boolean runsAlone() {
         return this == COPY || this == ROLLBACK;
+    }
+
+    private boolean replacesTable() {
+        return this == POSTGRES_UPGRADE || this == DUMP_RESTORE;
     }
 
     /** Returns true if the fault or its repair adds and removes members. */

@@ -76,23 +76,25 @@ final class PostgresFaults {
         database.failOver();
         round.journal.event("  the new primary accepts writes");
         if (round.impaired.isEmpty()) {
-            measurePause(round);
+            long millis = awaitService(round, "the new primary");
+            round.journal.maximum("longest pause after a promotion, ms", millis);
+            round.journal.count(
+                    "pauses after a promotion " + (millis > TARGET_PAUSE_MILLIS ? "over 2 s" : "up to 2 s"), 1);
         }
         return former;
     }
 
-    /** Measures the time until all members serve. A linearizable read appends a record, but changes no revision. */
-    private static void measurePause(Round round) {
+    /** Returns the milliseconds until all members serve. A linearizable read needs the log, but changes no revision. */
+    static long awaitService(Round round, String database) {
         long start = round.journal.now();
         for (Member member : round.cluster.members()) {
             round.monitor.require(
                     () -> member.tryRead("health", PROBE_TIMEOUT).isPresent(),
                     1,
-                    () -> member + " does not find the new primary");
+                    () -> member + " does not find " + database);
         }
         long millis = (round.journal.now() - start) / 1_000_000;
         round.journal.event("  all members serve " + millis + " ms later");
-        round.journal.maximum("longest pause after a promotion, ms", millis);
-        round.journal.count("pauses after a promotion " + (millis > TARGET_PAUSE_MILLIS ? "over 2 s" : "up to 2 s"), 1);
+        return millis;
     }
 }

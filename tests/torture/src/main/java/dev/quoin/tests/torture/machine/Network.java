@@ -6,6 +6,7 @@ import dev.quoin.tests.harness.BackgroundCommand;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.net.Inet4Address;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A switch that can drop and delay the IP packets between hosts. Each host is a network namespace with a TUN device,
- * and is identified by the last byte of its address. Forwarding in user space needs neither netem nor a firewall.
+ * and is identified by the last byte of its addresses. Forwarding in user space needs neither netem nor a firewall.
  *
  * <p>Create it only in a {@link Sandbox}. Its threads and devices last until the process exits. Thread-safe.
  */
@@ -54,6 +55,10 @@ public final class Network {
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final Set<Integer> oneWayHosts = ConcurrentHashMap.newKeySet();
     private final Map<Integer, BackgroundCommand> namespaces = new ConcurrentHashMap<>();
+
+    /** The hosts that have an address from {@link #assign}, by the last two bytes of that address. */
+    private final Map<Integer, Integer> owners = new ConcurrentHashMap<>();
+
     private final AtomicLong delayedBytes = new AtomicLong();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("delay").factory());
@@ -68,8 +73,8 @@ public final class Network {
     /** Creates the switch, and connects the current namespace to it. */
     public Network() {
         devices.put(LOG_SERVICE, createDevice(CLIENTS));
-        configure("", CLIENTS);
-        Shell.run("ip address add \"$1\"/24 dev \"$2\"", address(LOG_SERVICE), deviceName(CLIENTS));
+        configure(CLIENTS);
+        Shell.run("ip address add \"$1\"/16 dev \"$2\"", address(LOG_SERVICE), deviceName(CLIENTS));
     }
 
     /** Returns true if the device and the programs that the switch needs are present. */
@@ -79,7 +84,39 @@ public final class Network {
 
     /** Returns the IP address of a host. */
     public static String address(int host) {
-        return "10.77.0." + host;
+        return address(0, host);
+    }
+
+    /** Returns another address that rules treat as the host's. It is unused until {@link #assign}. */
+    public static String address(int subnet, int host) {
+        return "10.77." + subnet + "." + host;
+    }
+
+    /** Gives an additional address to a host, and takes it from any other. Connections to it are not closed. */
+    public void assign(String address, int host) {
+        release(address);
+        Shell.run("$1 ip address add $2/32 dev $3", enter(host), address, deviceName(host));
+        owners.put(lastTwoBytes(address), host);
+    }
+
+    /** Takes an additional address from its host, if it has one. Packets to that address are then dropped. */
+    public void release(String address) {
+        Integer host = owners.remove(lastTwoBytes(address));
+        if (host != null) {
+            Shell.run("$1 ip address delete $2/32 dev $3", enter(host), address, deviceName(host));
+        }
+    }
+
+    private static int lastTwoBytes(String address) {
+        return Short.toUnsignedInt(
+                ByteBuffer.wrap(Inet4Address.ofLiteral(address).getAddress()).getShort(2));
+    }
+
+    private String enter(int host) {
+        return host == CLIENTS
+                ? ""
+                : "nsenter --net --target "
+                        + Objects.requireNonNull(namespaces.get(host)).pid();
     }
 
     /** Creates a host, and returns the command prefix that runs a program on it. */
@@ -90,9 +127,8 @@ public final class Network {
         namespace.output().awaitCount(1, Shell.TIMEOUT);
         createDevice(host);
         Shell.run("ip link set \"$1\" netns \"$2\"", deviceName(host), namespace.pid());
-        String enter = "nsenter --net --target " + namespace.pid();
-        configure(enter, host);
-        return List.of(enter.split(" "));
+        configure(host);
+        return List.of(enter(host).split(" "));
     }
 
     /**
@@ -149,10 +185,10 @@ public final class Network {
         return "torture" + host;
     }
 
-    private static void configure(String enter, int host) {
+    private void configure(int host) {
         Shell.run(
-                "$1 ip link set lo up && $1 ip address add $2/24 dev $3 && $1 ip link set $3 mtu $4 up",
-                enter,
+                "$1 ip link set lo up && $1 ip address add $2/16 dev $3 && $1 ip link set $3 mtu $4 up",
+                enter(host),
                 address(host),
                 deviceName(host),
                 MTU);
@@ -193,7 +229,8 @@ public final class Network {
                 delayMillis += rule.delayMillis;
             }
         }
-        Integer device = devices.get(to);
+        int subnet = Byte.toUnsignedInt(packet.get(JAVA_BYTE, DESTINATION_HOST_OFFSET - 1));
+        Integer device = devices.get(owners.getOrDefault(subnet << Byte.SIZE | to, to));
         if (device == null) {
             return;
         }

@@ -18,13 +18,13 @@ public final class DatabaseMachine {
 
     private static final int HOSTS_AFTER = 240;
 
-    private final PostgresPrograms programs = PostgresPrograms.find().orElseThrow();
     private final int host;
     private final String name;
     private final Network network;
     private final List<String> enterHost;
     private final Volume volume;
     private final Path log;
+    private PostgresPrograms programs = PostgresPrograms.find().orElseThrow();
     private @Nullable Runnable reconnect;
 
     DatabaseMachine(int number, Network network, Path volumes, int megabytes, Path logs) {
@@ -41,8 +41,18 @@ public final class DatabaseMachine {
         return host;
     }
 
-    String address() {
+    /** Returns the address that never changes. */
+    public String address() {
         return Network.address(host);
+    }
+
+    PostgresPrograms programs() {
+        return programs;
+    }
+
+    /** Makes later commands use another version of PostgreSQL. */
+    void install(PostgresPrograms version) {
+        programs = version;
     }
 
     /** Returns the working directory of the machine's programs. The server's files are in {@code data} below it. */
@@ -56,7 +66,11 @@ public final class DatabaseMachine {
     }
 
     String sql(String sql) {
-        return programs.sql(connection() + " dbname=postgres", sql);
+        return sql("postgres", "postgres", sql);
+    }
+
+    String sql(String user, String database, String sql) {
+        return programs.sql(connection() + " user=" + user + " dbname=" + database, sql);
     }
 
     /** Returns true if the server is reachable and an SQL condition holds on it. */

@@ -15,6 +15,11 @@ public interface LogService extends AutoCloseable {
     /** Returns the given member flags, completed with the service's address. */
     Map<String, String> complete(Map<String, String> flags);
 
+    /** Returns the JVM options that members need to reach the service. */
+    default String javaOptions() {
+        return "";
+    }
+
     /** Kills the server that accepts writes, and returns the action that restarts it. */
     Runnable crash();
 

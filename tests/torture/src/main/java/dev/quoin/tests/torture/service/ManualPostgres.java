@@ -1,5 +1,6 @@
 package dev.quoin.tests.torture.service;
 
+import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.torture.machine.Network;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -10,7 +11,7 @@ import java.util.List;
 public final class ManualPostgres extends ReplicatedPostgres {
     private static final String PGBOUNCER = """
             [databases]
-            postgres = host=127.0.0.1 port=5432 user=quoin
+            quoin = host=127.0.0.1 port=5432 user=quoin
             [pgbouncer]
             listen_addr = 0.0.0.0
             listen_port = 6432
@@ -29,12 +30,39 @@ public final class ManualPostgres extends ReplicatedPostgres {
             "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'::pg_lsn";
 
     private final boolean pooled;
+    private final ServiceAddresses addresses;
+    private final Administrator administrator;
     private int primaryIndex;
 
-    /** Prepares the servers. If {@code pooled} is true, members connect through PgBouncer in session mode. */
-    public ManualPostgres(Path directory, Network network, int megabytes, boolean pooled) {
+    /**
+     * Prepares the servers.
+     *
+     * @param pooled true if members connect through PgBouncer in session mode
+     * @param newest the version to which {@link Administrator#upgrade} upgrades
+     */
+    public ManualPostgres(Path directory, Network network, int megabytes, boolean pooled, PostgresPrograms newest) {
         super(directory, network, megabytes, pooled ? 6432 : 5432);
         this.pooled = pooled;
+        addresses = new ServiceAddresses(network, directory.resolve("hosts"));
+        administrator = new Administrator(this, newest);
+    }
+
+    public ServiceAddresses addresses() {
+        return addresses;
+    }
+
+    public Administrator administrator() {
+        return administrator;
+    }
+
+    @Override
+    String hostName(DatabaseMachine machine) {
+        return machine.toString();
+    }
+
+    @Override
+    public String javaOptions() {
+        return addresses.javaOption();
     }
 
     @Override
@@ -42,14 +70,19 @@ public final class ManualPostgres extends ReplicatedPostgres {
         if (pooled) {
             machines().forEach(machine -> machine.append("pgbouncer.ini", PGBOUNCER));
         }
+        machines().forEach(addresses::renew);
+        initialize(primary());
+        boot(primary());
+        standbys().forEach(this::rejoin);
+    }
+
+    /** Creates an empty data directory. {@code pg_upgrade} needs equal checksum settings, whose default varies. */
+    static void initialize(DatabaseMachine machine) {
         StringBuilder settings = new StringBuilder("synchronous_standby_names = 'ANY 1 (db1, db2, db3)'\n");
         SETTINGS.forEach((name, value) -> settings.append(name + " = '" + value + "'\n"));
-        DatabaseMachine first = primary();
-        first.run("initdb -D data -U postgres -A trust -E UTF8 --no-locale --no-sync");
-        first.append("data/postgresql.conf", settings.toString());
-        first.append("data/pg_hba.conf", ACCESS + "\n");
-        boot(first);
-        standbys().forEach(this::rejoin);
+        machine.run("initdb -D data -U postgres -A trust -E UTF8 --no-locale --no-sync --data-checksums");
+        machine.append("data/postgresql.conf", settings.toString());
+        machine.append("data/pg_hba.conf", ACCESS + "\n");
     }
 
     @Override
@@ -59,9 +92,14 @@ public final class ManualPostgres extends ReplicatedPostgres {
 
     @Override
     public void boot(DatabaseMachine machine) {
+        boot(machine, "");
+    }
+
+    /** Restarts a machine, and passes further options to its server. */
+    void boot(DatabaseMachine machine, String options) {
         machine.reboot();
         // A standby reports its cluster_name to the primary as its own name.
-        machine.launch("postgres -D data -h 0.0.0.0 -p 5432 -c cluster_name=" + machine);
+        machine.launch("postgres -D data -h 0.0.0.0 -p 5432 -c cluster_name=" + machine + " " + options);
         if (pooled) {
             machine.launch("pgbouncer pgbouncer.ini");
         }

@@ -30,6 +30,9 @@ public abstract class ReplicatedPostgres implements Postgres {
     /** Only the run's own machines are on this network. */
     static final String ACCESS = "host all,replication all samenet trust";
 
+    /** The database of the log. Its owner is the members' user, which is not a superuser. */
+    static final String DATABASE = "quoin";
+
     private static final int SERVERS = 3;
     private static final String TWO_STANDBYS =
             "count(DISTINCT application_name) = 2 FROM pg_stat_replication WHERE state = 'streaming'";
@@ -112,22 +115,39 @@ public abstract class ReplicatedPostgres implements Postgres {
         }
         install();
         awaitHealthy();
-        sql("CREATE USER quoin IN ROLE pg_read_all_stats; GRANT CREATE ON SCHEMA public TO quoin");
-        machines.forEach(machine -> machine.await("to_regrole('quoin') IS NOT NULL"));
+        // These are the manual's steps, with the rights that a managed service gives to its administrator.
+        primary().sql("CREATE USER admin CREATEDB CREATEROLE; GRANT pg_read_all_stats TO admin WITH ADMIN OPTION");
+        primary().sql("admin", "postgres", "CREATE USER quoin IN ROLE pg_read_all_stats; GRANT quoin TO CURRENT_USER");
+        createDatabase();
+        machines.forEach(machine -> machine.await("EXISTS (SELECT FROM pg_database WHERE datname = 'quoin')"));
+    }
+
+    void createDatabase() {
+        primary().sql("admin", "postgres", "CREATE DATABASE quoin OWNER quoin");
+    }
+
+    /** Returns the port that members connect to. */
+    public int port() {
+        return port;
+    }
+
+    /** Returns the name or the address by which members know a machine. */
+    String hostName(DatabaseMachine machine) {
+        return machine.address();
     }
 
     @Override
     public Map<String, String> complete(Map<String, String> flags) {
         String hosts =
-                machines.stream().map(machine -> machine.address() + ":" + port).collect(Collectors.joining(","));
+                machines.stream().map(machine -> hostName(machine) + ":" + port).collect(Collectors.joining(","));
         Map<String, String> all = new HashMap<>(flags);
-        all.putIfAbsent("--postgres-url", "postgresql://quoin@" + hosts + "/postgres");
+        all.putIfAbsent("--postgres-url", "postgresql://quoin@" + hosts + "/" + DATABASE);
         return all;
     }
 
     @Override
     public String sql(String sql) {
-        return primary().sql(sql);
+        return primary().sql("postgres", DATABASE, sql);
     }
 
     @Override
