@@ -429,6 +429,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>commit</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/src/assembly/record-commit</argument>
+                <argument>${project.build.directory}/quoin-${project.version}/lib/version.txt</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>start-cache</id>
             <phase>package</phase>
             <goals>

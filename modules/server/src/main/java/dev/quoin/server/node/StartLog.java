@@ -3,6 +3,7 @@ package dev.quoin.server.node;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.plugin.PluginWarnings;
+import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,8 +50,11 @@ final class StartLog {
     }
 
     private static void start(NodeOptions options) {
+        BuildInfo build = BuildInfo.of(Path.of(System.getProperty("quoin.home", ".")));
         LOG.atInfo()
                 .addKeyValue("etcd-version", NodeConfigs.API_VERSION)
+                .addKeyValue("git-sha", build.commit())
+                .addKeyValue("quoin-version", build.version())
                 .addKeyValue("name", options.identity().name())
                 .addKeyValue("data-dir", options.identity().dataDir())
                 .addKeyValue(
