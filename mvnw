@@ -1,12 +1,12 @@
 #!/bin/sh
-# Finds a suitable JDK and runs the pinned Maven version on it. Downloads that version on first use.
+# Runs the pinned Maven version on a suitable JDK. Downloads either of them if it is missing, and verifies its checksum.
 #
-# This script is not the Apache Maven Wrapper, whose fixed download URL fails behind a mirror or a proxy. Instead, an
-# installed Maven downloads the pinned version with its own settings, and this script verifies the SHA-256 checksum.
+# This script is not the Apache Maven Wrapper, which needs an installed JDK and ignores the mirrors in Maven's settings.
 # Maven must run on the JDK that compiles the code, because Error Prone runs in Maven's process.
-# To change the Maven version, update the version and the checksum in .mvn/maven.pin.
+# To change the Maven version, update the version and the checksum in .mvn/maven.pin. For the JDK, see .mvn/get-jdk.sh.
 #
-#   MVNW_REPOURL     the repository to download Maven from; by default, the mvn on PATH downloads it
+#   MVNW_REPOURL     the repository to download Maven from; by default, the mvn on PATH downloads it with its own
+#                    settings, and without one it comes from Maven Central
 #   MAVEN_USER_HOME  the directory to install Maven in; also holds the local repository if the default is not writable
 set -eu
 
@@ -15,22 +15,19 @@ version=$(sed -n 's/^version=//p' "$root/.mvn/maven.pin")
 sha256=$(sed -n 's/^sha256=//p' "$root/.mvn/maven.pin")
 dists=${MAVEN_USER_HOME:-${HOME:-}/.m2}/wrapper/dists
 
+say() { echo "mvnw: $*" >&2; }
+
 fail() {
-  echo "mvnw: $*" >&2
+  say "$*"
   exit 1
 }
 
-# can_write DIRECTORY: succeeds if the directory is writable or can be created.
-can_write() {
-  directory=$1
-  while [ -n "$directory" ] && [ ! -e "$directory" ]; do
-    case $directory in */*) directory=${directory%/*} ;; *) directory=. ;; esac
-  done
-  [ -w "${directory:-/}" ]
-}
+. "$root/.mvn/download.sh"
 
-sha256_of() {
-  if command -v sha256sum >/dev/null 2>&1; then sha256sum "$1"; else shasum -a 256 "$1"; fi | cut -d ' ' -f 1
+give_up() {
+  if command -v mvn >/dev/null 2>&1; then fail "to download Maven from another repository, set MVNW_REPOURL"; fi
+  say "to download Maven from a mirror, set MVNW_REPOURL; to install it, run:"
+  fail "  $(sh "$root/.mvn/install-command.sh" maven)"
 }
 
 # installed: prints the home directory of the pinned Maven, even if another project's wrapper installed it.
@@ -45,25 +42,14 @@ installed() {
   return 1
 }
 
-download() {
-  url=${MVNW_REPOURL%/}/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.zip
-  if command -v curl >/dev/null 2>&1; then
-    curl -fsSL -o "$1/maven.zip" "$url" || fail "cannot download $url"
-  elif command -v wget >/dev/null 2>&1; then
-    wget -q -O "$1/maven.zip" "$url" || fail "cannot download $url"
-  else
-    fail "MVNW_REPOURL is set, but there is neither curl nor wget"
-  fi
-}
-
 # Runs mvn in an empty directory, so that this project's .mvn settings do not apply to another Maven version.
 copy_with_mvn() {
+  say "downloading Maven $version with the mvn on PATH"
   # The JVM would warn about the libraries of an older Maven, and C2 does not pay off in a run this short.
   options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1'
   (cd "$1" && MAVEN_OPTS="$options ${MAVEN_OPTS:-}" mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
-    -Dartifact="org.apache.maven:apache-maven:$version:zip:bin" -DoutputDirectory="$1" >&2) ||
-    fail "the mvn on PATH could not fetch Maven $version"
-  mv "$1/apache-maven-$version-bin.zip" "$1/maven.zip"
+    -Dartifact="org.apache.maven:apache-maven:$version:zip:bin" -DoutputDirectory="$1" >&2) &&
+    mv "$1/apache-maven-$version-bin.zip" "$1/maven.zip"
 }
 
 # Unpacks Maven in a temporary directory and renames it, so that a concurrent build never sees a partial installation.
@@ -73,21 +59,22 @@ install() {
   work=$(mktemp -d "$dists/.new.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   trap 'exit 130' INT TERM
-  if [ -n "${MVNW_REPOURL:-}" ]; then
-    download "$work"
-  elif command -v mvn >/dev/null 2>&1; then
-    copy_with_mvn "$work"
+  if [ -z "${MVNW_REPOURL:-}" ] && command -v mvn >/dev/null 2>&1; then
+    copy_with_mvn "$work" || give_up
   else
-    fail "Maven $version is not here yet: install any Maven (a package named maven), or set MVNW_REPOURL to a Maven repository"
+    repository=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}
+    download "${repository%/}/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.zip" "$work/maven.zip" ||
+      give_up
   fi
-  [ "$(sha256_of "$work/maven.zip")" = "$sha256" ] || fail "the checksum of Maven $version is not the one in .mvn/maven.pin"
+  verify "$work/maven.zip" "$sha256" "$root/.mvn/maven.pin" || give_up
   (cd "$work" && "$JAVA_HOME/bin/jar" xf maven.zip)
   mv "$work/apache-maven-$version" "$dists/" 2>/dev/null || installed >/dev/null || fail "cannot write to $dists"
   rm -rf "$work"
   trap - EXIT INT TERM
+  say "installed Maven $version in $dists"
 }
 
-JAVA_HOME=$(sh "$root/.mvn/find-jdk.sh") || exit 1
+JAVA_HOME=$(sh "$root/.mvn/get-jdk.sh") || exit 1
 export JAVA_HOME
 maven=$(installed) || {
   install

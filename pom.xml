@@ -96,9 +96,9 @@
     <!-- The project's URL. A release writes it here and in bom/pom.xml. -->
     <quoin.url>https://quoin.invalid</quoin.url>
     <!-- A module that sets this to true is not published, and so needs no sources and no Javadoc beside its jar. -->
-    <maven.install.skip>false</maven.install.skip>
-    <maven.source.skip>${maven.install.skip}</maven.source.skip>
-    <maven.javadoc.skip>${maven.install.skip}</maven.javadoc.skip>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
+    <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
 
     <!-- libraries -->
     <grpc.version>1.85.1</grpc.version>
@@ -925,7 +925,7 @@
                 <rules>
                   <requireJavaVersion>
                     <version>[25,)</version>
-                    <message>Quoin is built with JDK 25 or newer: run ./mvnw, which finds one.</message>
+                    <message>Quoin is built with JDK 25 or newer: run ./mvnw, which finds or downloads one.</message>
                   </requireJavaVersion>
                   <requireMavenVersion>
                     <version>[3.9.6,)</version>

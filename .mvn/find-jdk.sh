@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the home directory of a JDK that can build and run Quoin, or a one-line error.
-# Search order: JAVA_HOME, the java on PATH, then the directories where package managers and IDEs install JDKs.
+# Search order: JAVA_HOME, the java on PATH, then the directories where package managers, IDEs and a checkout install JDKs.
 # The version is read from the JDK's "release" file, so that no JVM has to start.
 #
 #   find-jdk.sh         requires a compiler
@@ -44,10 +44,12 @@ fi
 # Prefer the oldest suitable release, because the build is tested with it.
 best=
 best_major=
+downloads=${XDG_CACHE_HOME:-${HOME:-}/.cache}/quoin/jdk
 for home in /usr/lib/jvm/* /opt/* /opt/java/* \
   /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-}"/Library/Java/JavaVirtualMachines/*/Contents/Home \
   /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
-  "${SDKMAN_DIR:-${HOME:-}/.sdkman}"/candidates/java/* "${HOME:-}"/.jdks/*; do
+  "${SDKMAN_DIR:-${HOME:-}/.sdkman}"/candidates/java/* "${HOME:-}"/.jdks/* \
+  "$downloads"/temurin-* "$downloads"/temurin-*/Contents/Home; do
   new_enough "$home" || continue
   if [ -z "$best" ] || [ "$found" -lt "$best_major" ]; then
     best=$home

@@ -81,6 +81,32 @@ class CheckoutIT {
         assertThat(start().output().strip()).isEqualTo("bin/quoin second");
     }
 
+    /** Most Maven commands leave a complete distribution without a cache. */
+    @Test
+    void memberStartCreatesAMissingAotCache() throws Exception {
+        String home = "distribution/target/quoin-1/";
+        for (String directory : List.of("bin", "runtime/bin", "lib/aot")) {
+            Files.createDirectories(root.resolve(home + directory));
+        }
+        for (String program : List.of("bin/quoin", "bin/quoinctl", "bin/make-cache", "runtime/bin/java")) {
+            script(home + program, "#!/bin/sh\n");
+        }
+        Files.createFile(root.resolve("distribution/target/built"));
+        Path pid = root.resolve("distribution/target/make-cache.pid");
+
+        assertThat(start("--version").errors()).isEmpty();
+        assertThat(start("ctl", "get", "a").errors()).isEmpty();
+        Files.writeString(pid, ProcessHandle.current().pid() + "\n");
+        assertThat(start().errors()).as("while another process creates it").isEmpty();
+        Files.delete(pid);
+        Path cache = Files.createFile(root.resolve(home + "lib/aot/raft+rocksdb.aot"));
+        assertThat(start().errors()).isEmpty();
+
+        Files.move(cache, cache.resolveSibling("quoinctl.aot"));
+        assertThat(start("--name=a").errors()).contains("creating the AOT cache");
+        assertThat(pid).isNotEmptyFile();
+    }
+
     @Test
     void testCommandPrintsTheTotalsOfNewReportsOnly() throws Exception {
         for (String directory : List.of("tests", "distribution", "benchmarks", "tools", "modules/a/src/test/java")) {
