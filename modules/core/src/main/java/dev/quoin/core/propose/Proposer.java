@@ -288,6 +288,11 @@ public final class Proposer {
         }
 
         @Override
+        public boolean wouldRepeat() {
+            return isRepeatable && !isAbandoned();
+        }
+
+        @Override
         public long term() {
             return term;
         }

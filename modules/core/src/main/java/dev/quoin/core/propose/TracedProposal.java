@@ -40,4 +40,9 @@ final class TracedProposal implements DropListener {
     public boolean isAbandoned() {
         return listener.isAbandoned();
     }
+
+    @Override
+    public boolean wouldRepeat() {
+        return listener.wouldRepeat();
+    }
 }

@@ -38,6 +38,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
     private final LeaderTransfer handover;
     private final LogWriter writer;
     private final SplitDetector splits;
+    private final MissingCommands missing = new MissingCommands();
     private final Outage refusal = new Outage("serve from");
     private final Queue<Runnable> pendingTasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -209,6 +210,7 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
         changes.tick(now);
         feeder.transfer().repeatRequest(now);
         handover.poll(leadership, now);
+        endTermOfMissingCommands();
         boolean leaderless = leadership.leader() == 0;
         appends.expire(now, leaderless ? Reason.NO_LEADER : Reason.TIMEOUT, "the shared log did not respond in time");
         // A failed read is over only when a new record arrives, and the only member appends none while it is idle.
@@ -288,6 +290,22 @@ final class EngineThread implements EngineInbox, Leadership.Steps {
             leadership.resign(append.orderedTerm);
         }
         appends.failed(append, certain);
+        if (!certain && !append.commands.isEmpty()) {
+            onceRead(() -> missing.add(append.commands));
+        }
+    }
+
+    /** The leader claims the next term itself, because another leader would restart all lease timers. */
+    private void endTermOfMissingCommands() {
+        long leader = leadership.leader();
+        if (!missing.needNewTerm(leadership.term()) || leader == 0) {
+            return;
+        }
+        if (leader == self.member()) {
+            takeOver(leadership.term());
+        } else {
+            handover.request(leader, leadership.term());
+        }
     }
 
     /** Returns a description of any problem with the log, or an empty string. Thread-safe. */

@@ -61,12 +61,14 @@ final class LeaderTransfer {
         } else if (!leadership.isOwn() || now - deadline > 0) {
             end(Reason.BAD_TRANSFEREE);
         } else {
-            byte[] message = ByteBuffer.allocate(LENGTH)
-                    .put(CLAIM)
-                    .putLong(leadership.term())
-                    .array();
-            peers.send(to, Lane.URGENT, List.of(message));
+            request(to, leadership.term());
         }
+    }
+
+    /** Asks a member to claim the term after the given one. The request can be lost. */
+    void request(long member, long term) {
+        byte[] message = ByteBuffer.allocate(LENGTH).put(CLAIM).putLong(term).array();
+        peers.send(member, Lane.URGENT, List.of(message));
     }
 
     /** Returns the term of a transfer request, or -1 for any other message. */
