@@ -8,16 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param table the table's OID, needed because same-named tables in different schemas share a channel
  */
 record Announcement(long table, long position) {
-    /**
-     * The notification payload which signals that there may be new records, without confirming that they are durable.
-     */
-    static final String UNCONFIRMED = "";
-
-    String payload() {
-        return table + " " + position;
-    }
-
-    /** Parses a notification payload. Returns null if it does not confirm a position. */
+    /** Parses the OID and the position. Returns null for any other payload, which signals only possible new records. */
     static @Nullable Announcement parse(String payload) {
         int blank = payload.indexOf(' ');
         try {

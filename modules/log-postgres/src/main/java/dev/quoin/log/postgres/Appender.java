@@ -15,21 +15,28 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Batches queued appends into one statement. Not thread-safe. */
+/**
+ * Batches queued appends, and inserts, confirms and announces each batch in one round trip. Not thread-safe.
+ *
+ * <p>The three transactions share one session, because a new connection might reach a different server.
+ */
 final class Appender {
     /** The size limit of a batch. Larger statements do not improve throughput. */
     private static final long ENOUGH_BYTES = 4 << 20;
 
     /**
-     * The SQL that appends records in one round trip. The lock is taken in its own statement before the last position
-     * is read, because a statement sees only the commits that precede its start. If the table is empty, the returned
-     * position is null. The search for an anchor has an order and a limit, so that a plan that was made for a small
-     * table still uses the index.
+     * The SQL that inserts records. The lock is taken in its own statement before the last position is read, because a
+     * statement sees only the commits that precede its start. If the table is empty, the returned position is null. The
+     * search for an anchor has an order and a limit, so that a plan that was made for a small table still uses the
+     * index.
+     *
+     * <p>Two session settings outlast the transaction if it commits: {@code quoin.append} is the batch's number, and
+     * {@code quoin.end} is the {@link Announcement}'s payload, or empty if no row was added.
      */
-    private static final String APPEND = """
+    private static final String INSERT = """
             BEGIN;
             %3$s;
-            WITH tail AS (SELECT position, tableoid FROM %1$s ORDER BY position DESC LIMIT 1),
+            WITH tail AS (SELECT position FROM %1$s ORDER BY position DESC LIMIT 1),
             anchors AS (
               SELECT NOT EXISTS (SELECT FROM unnest(?::bigint[], ?::bytea[]) AS anchor (place, prefix) WHERE (
                 SELECT position = place AND substring(record FOR length(prefix)) = prefix
@@ -39,12 +46,23 @@ final class Appender {
               SELECT tail.position + item.place, item.record
               FROM tail, unnest(?::bytea[]) WITH ORDINALITY AS item (record, place)
               WHERE tail.position >= ? AND %2$s AND (SELECT hold FROM anchors) AND %4$s = ?
-              RETURNING 1)
-            SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), (SELECT tableoid FROM tail),
-              (SELECT hold FROM anchors), %4$s;
-            COMMIT""";
+              RETURNING tableoid, position)
+            SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), (SELECT hold FROM anchors), %4$s,
+              set_config('quoin.append', ?, false),
+              set_config('quoin.end', (SELECT concat_ws(' ', max(tableoid), max(position)) FROM added), false);
+            COMMIT;
+            """;
 
-    private static final String ANNOUNCE = "SELECT pg_notify('%s', ?), %s";
+    private static final String END = "current_setting('quoin.end')";
+
+    /**
+     * The SQL expression that notifies readers of the new records. It cannot be part of the transaction that confirms
+     * durability, because PostgreSQL would then send the notification even after an interrupted wait for the standbys.
+     */
+    private static final String ANNOUNCE = "pg_notify('%s', %s)::text || " + Durability.NO_WAIT + " IS NOT NULL";
+
+    /** The query for the last batch whose insert has committed. It also ends a failed transaction. */
+    private static final String LAST_COMMITTED = "ROLLBACK; SELECT current_setting('quoin.append', true)";
 
     /** The number of results to skip before that of the insert. */
     private static final int RESULTS_BEFORE = 2;
@@ -57,10 +75,10 @@ final class Appender {
     private final Link link;
     private final LogIdentity identity;
     private final Durability durability;
-    private final Tuning tuning;
     private final String sql;
     private final String announce;
     private final ArrayDeque<Append> waiting = new ArrayDeque<>();
+    private long batches;
 
     Appender(
             Database database,
@@ -75,9 +93,10 @@ final class Appender {
         this.link = link;
         this.identity = identity;
         this.durability = durability;
-        this.sql = APPEND.formatted(table.name(), durability.condition(), table.lock(), table.oid());
-        this.tuning = tuning;
-        this.announce = ANNOUNCE.formatted(table.name(), Durability.NO_WAIT);
+        String notify = ANNOUNCE.formatted(table.name(), tuning.announce() ? END : "''");
+        this.sql = INSERT.formatted(table.name(), durability.condition(), table.lock(), table.oid())
+                + durability.confirmation(END + " <> ''", notify);
+        this.announce = "SELECT " + notify;
     }
 
     void add(Append append) {
@@ -100,36 +119,34 @@ final class Appender {
 
     private void append(List<Append> group) {
         Connection connection;
-        Announcement before;
+        Stored stored;
         primaries.appendWaits();
         try {
             connection = connection();
-            before = insert(connection, group);
-            confirm(connection);
+            stored = store(connection, group);
         } catch (ClusterException e) {
             group.forEach(append -> append.done().failed(e));
             return;
         }
+        link.markIdle();
         primaries.appendSucceeded();
-        long last = before.position();
+        long last = stored.after();
         for (Append append : group) {
             last += append.records().size();
             identity.saw(last, append.records().getLast());
             append.done().done(last);
         }
-        announce(connection, new Announcement(before.table(), last));
+        if (!stored.isAnnounced()) {
+            announce(connection);
+        }
     }
 
-    /**
-     * Notifies readers of the new records, in a separate transaction. The notification cannot be part of the
-     * transaction that confirms durability, because PostgreSQL would then send it even after an interrupted wait for
-     * the standbys.
-     */
-    private void announce(Connection connection, Announcement durable) {
+    /** A durable batch, which follows a position. */
+    private record Stored(long after, boolean isAnnounced) {}
+
+    private void announce(Connection connection) {
         try (PreparedStatement statement = connection.prepareStatement(announce)) {
-            statement.setString(1, tuning.announce() ? durable.payload() : Announcement.UNCONFIRMED);
             statement.execute();
-            link.markIdle();
         } catch (SQLException e) {
             // Readers find the records after the next append or when their wait times out.
             link.dropAfter(e);
@@ -138,17 +155,17 @@ final class Appender {
 
     private Connection connection() {
         try {
-            return link.testedConnection();
+            return link.checkedConnection();
         } catch (SQLException e) {
             throw link.failure(Reason.IO, e);
         }
     }
 
-    /** Inserts the records. Returns the table's OID and the last position before the new records. */
-    private Announcement insert(Connection connection, List<Append> group) {
+    private Stored store(Connection connection, List<Append> group) {
         long known = group.stream().mapToLong(Append::known).max().orElse(0);
         byte[][] records =
                 group.stream().flatMap(append -> append.records().stream()).toArray(byte[][]::new);
+        String batch = Long.toString(++batches);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             List<Append> anchored =
                     group.stream().filter(append -> append.anchor().length > 0).toList();
@@ -160,28 +177,36 @@ final class Appender {
             statement.setArray(3, connection.createArrayOf("bytea", records));
             statement.setLong(4, known);
             statement.setLong(5, identity.tableOid());
+            statement.setString(6, batch);
             // Allow one timeout for sending and one for the response.
             long bytes = group.stream().mapToLong(Append::bytes).sum() + (long) LENGTH_BYTES * records.length;
             WriteTimeout.execute(statement, bytes, database.timeout().multipliedBy(2));
-            return tail(statement, known);
+            long after = tail(statement, known);
+            // Skip the result of the insert's commit.
+            statement.getMoreResults();
+            statement.getMoreResults();
+            return new Stored(after, durability.requireConfirmed(statement, Reason.TIMEOUT));
         } catch (SQLException e) {
-            throw link.failure(SqlStates.isRefusal(e) ? Reason.IO : Reason.TIMEOUT, e);
+            throw link.failure(
+                    SqlStates.isRefusal(e) && isRolledBack(connection, batch) ? Reason.IO : Reason.TIMEOUT, e);
         }
     }
 
-    /**
-     * Confirms durability on the connection that inserted the records, because a new connection might reach a different
-     * server.
-     */
-    private void confirm(Connection connection) {
-        try {
-            durability.confirm(connection, Reason.TIMEOUT);
+    /** Returns true if the session shows that a batch failed before its insert committed, and not afterwards. */
+    private static boolean isRolledBack(Connection connection, String batch) {
+        try (PreparedStatement statement = connection.prepareStatement(LAST_COMMITTED)) {
+            statement.execute();
+            statement.getMoreResults();
+            try (ResultSet row = statement.getResultSet()) {
+                return row.next() && !batch.equals(row.getString(1));
+            }
         } catch (SQLException e) {
-            throw link.failure(Reason.TIMEOUT, e);
+            return false;
         }
     }
 
-    private Announcement tail(PreparedStatement statement, long known) throws SQLException {
+    /** Returns the last position before the new records, or throws the reason why the insert added none. */
+    private long tail(PreparedStatement statement, long known) throws SQLException {
         for (int i = 0; i < RESULTS_BEFORE; i++) {
             statement.getMoreResults();
         }
@@ -195,14 +220,14 @@ final class Appender {
                 throw database.failure(
                         Reason.CORRUPT, "the log ends at " + tail + " and held " + known + " before: it lost records");
             }
-            identity.requireTable(statement.getConnection(), row.getLong(5));
-            if (!row.getBoolean(4)) {
+            identity.requireTable(statement.getConnection(), row.getLong(4));
+            if (!row.getBoolean(3)) {
                 throw database.failure(Reason.IO, "the last record that this member has read was trimmed or replaced");
             }
             if (row.getLong(2) == 0) {
                 throw durability.unfit();
             }
-            return new Announcement(row.getLong(3), tail);
+            return tail;
         }
     }
 }

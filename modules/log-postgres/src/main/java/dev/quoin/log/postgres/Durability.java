@@ -4,6 +4,8 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.postgres.connection.Database;
 import dev.quoin.log.postgres.connection.SqlStates;
+import dev.quoin.log.postgres.connection.Standbys;
+import dev.quoin.log.postgres.connection.WriteTimeout;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,14 +25,17 @@ final class Durability {
     /**
      * The SQL that waits until earlier commits are durable. A commit waits only if its transaction has written to the
      * WAL, so the SQL emits a logical message to create a WAL record. The wait also ends if an operator removes the
-     * standbys from the settings, so the SQL checks the durability settings again after the commit.
+     * standbys from the settings, so the SQL checks the durability settings again after the commit. The position 0/0
+     * stands for a message that was not emitted.
      */
     private static final String CONFIRM = """
             BEGIN;
             SELECT %1$s, set_config('synchronous_commit', 'on', true),
-              set_config('quoin.lsn', pg_logical_emit_message(true, 'quoin', '')::text, false);
+              set_config('quoin.lsn',
+                CASE WHEN %4$s AND %1$s THEN pg_logical_emit_message(true, 'quoin', '')::text ELSE '0/0' END, false);
             COMMIT;
-            SELECT %1$s, %2$s""";
+            SELECT %1$s, %2$s,
+              CASE WHEN current_setting('quoin.lsn') <> '0/0' AND %1$s AND %3$s THEN %5$s ELSE false END""";
 
     /**
      * The SQL condition that a standby has flushed the logical message from {@link #CONFIRM}. A successful commit does
@@ -42,6 +47,16 @@ final class Durability {
     private static final String REPLICATED = """
             EXISTS (SELECT FROM pg_stat_get_wal_senders()
               WHERE state IS NULL OR sync_priority > 0 AND flush_lsn >= current_setting('quoin.lsn')::pg_lsn)""";
+
+    /**
+     * The SQL condition that the commit would not have had to wait any longer, even if its wait was canceled. It is
+     * false if the user lacks the role {@code pg_read_all_stats}.
+     */
+    private static final String FULLY_REPLICATED = Standbys.REQUIRED + """
+             <= (SELECT count(*) FROM pg_stat_get_wal_senders()
+              WHERE sync_state IN ('sync', 'quorum') AND flush_lsn >= current_setting('quoin.lsn')::pg_lsn)""";
+
+    private static final String HAS_NO_STANDBYS = "current_setting('synchronous_standby_names') = ''";
 
     private static final String RISKS = "SELECT current_setting('synchronous_standby_names') LIKE '%*%',"
             + " NOT pg_has_role('pg_read_all_stats', 'USAGE')";
@@ -64,7 +79,20 @@ final class Durability {
         String replicating =
                 "current_setting('max_wal_senders') <> '0' AND current_setting('synchronous_standby_names') <> ''";
         condition = oneCopy ? synced : "(" + synced + " AND " + replicating + ")";
-        confirm = CONFIRM.formatted(condition, oneCopy ? "true" : REPLICATED);
+        confirm = confirmation("true", "true");
+    }
+
+    /**
+     * Returns the statements that wait until all earlier commits are durable. {@link #requireConfirmed} reads their
+     * results.
+     *
+     * @param isNeeded an SQL condition; if it is false, nothing waits
+     * @param ifProven a true SQL expression that the server evaluates only if it can prove durability by itself
+     */
+    String confirmation(String isNeeded, String ifProven) {
+        return oneCopy
+                ? CONFIRM.formatted(condition, "true", HAS_NO_STANDBYS, isNeeded, ifProven)
+                : CONFIRM.formatted(condition, REPLICATED, FULLY_REPLICATED, isNeeded, ifProven);
     }
 
     /**
@@ -134,17 +162,25 @@ final class Durability {
      */
     void confirm(Connection connection, Reason unsure) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(confirm)) {
-            statement.execute();
-            statement.getMoreResults();
-            boolean before = holds(statement);
-            statement.getMoreResults();
-            statement.getMoreResults();
-            boolean replicated;
-            try (ResultSet after = statement.getResultSet()) {
-                if (!before || !after.next() || !after.getBoolean(1)) {
-                    throw unfit(unsure);
-                }
-                replicated = after.getBoolean(2);
+            WriteTimeout.execute(statement, 0, database.timeout());
+            requireConfirmed(statement, unsure);
+        }
+    }
+
+    /**
+     * Checks the results of a {@link #confirmation}, whose first result must be the current one.
+     *
+     * @return true if the server has proved durability by itself
+     * @throws ClusterException with the given reason, if durability was not confirmed
+     */
+    boolean requireConfirmed(PreparedStatement statement, Reason unsure) throws SQLException {
+        statement.getMoreResults();
+        boolean before = holds(statement);
+        statement.getMoreResults();
+        statement.getMoreResults();
+        try (ResultSet after = statement.getResultSet()) {
+            if (!before || !after.next() || !after.getBoolean(1)) {
+                throw unfit(unsure);
             }
             // If the wait for a standby is cancelled, the commit still succeeds, and PostgreSQL only issues a warning.
             for (SQLWarning said = statement.getWarnings(); said != null; said = said.getNextWarning()) {
@@ -152,9 +188,10 @@ final class Durability {
                     throw database.failure(unsure, "it did not wait for a standby: " + said.getMessage());
                 }
             }
-            if (!replicated) {
+            if (!after.getBoolean(2)) {
                 throw database.failure(unsure, "it did not wait for a standby: none has confirmed the commit");
             }
+            return after.getBoolean(3);
         }
     }
 

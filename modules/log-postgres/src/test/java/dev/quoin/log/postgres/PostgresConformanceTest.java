@@ -62,12 +62,15 @@ class PostgresConformanceTest extends SharedLogConformance {
         return Client.config(folder, Ports.free().clientEndpoint());
     }
 
-    /** The errors are those of Pgpool-II, of a full WAL volume, of a conflict with recovery, and of no known kind. */
+    /**
+     * The errors are those of Pgpool-II, of a full WAL volume, of a conflict with recovery, of a lock timeout, and of
+     * no known kind.
+     */
     @Override
     protected List<Map<String, String>> failingProxies(Map<String, String> log) {
         List<Map<String, String>> configs = new ArrayList<>();
         for (String severity : List.of("FATAL", "ERROR")) {
-            for (String state : List.of("XX000", "53100", "40001", "ZZ999")) {
+            for (String state : List.of("XX000", "53100", "40001", "55P03", "ZZ999")) {
                 FailingProxy proxy = new FailingProxy(server.endpoint(), severity, state);
                 proxies.add(proxy);
                 Map<String, String> config = new HashMap<>(log);

@@ -7,7 +7,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.postgresql.PGConnection;
+import org.postgresql.PGNotification;
 
 /** Direct SQL access to the database, as an administrator has. */
 final class Sql implements AutoCloseable {
@@ -44,6 +48,22 @@ final class Sql implements AutoCloseable {
         } catch (SQLException e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** Returns the payloads of all notifications that were sent so far. Notifications arrive in commit order. */
+    List<String> notificationsUntilNow(String channel) {
+        run("BEGIN; SET LOCAL synchronous_commit = off; NOTIFY " + channel + ", 'now'; COMMIT");
+        List<String> payloads = new ArrayList<>();
+        try {
+            while (!payloads.remove("now")) {
+                for (PGNotification each : connection.unwrap(PGConnection.class).getNotifications(0)) {
+                    payloads.add(each.getParameter());
+                }
+            }
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
+        return payloads;
     }
 
     /** Polls a query until it returns true. */

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 /**
  * A connection that is opened lazily and dropped after any failure. One thread uses it. Any thread may close it, which
@@ -35,8 +36,8 @@ public final class Link implements AutoCloseable {
             WHERE application_name = ? AND usename = current_user AND datname = current_database()
               AND pid <> pg_backend_pid()""";
 
-    /** The idle time after which a connection is tested before use. Back-to-back statements skip the round trip. */
-    private static final long IDLE_NANOS = Duration.ofMillis(10).toNanos();
+    /** The idle time after which a connection is checked before use. The check takes 1 ms. */
+    private static final long IDLE_NANOS = Duration.ofMillis(100).toNanos();
 
     private final Database database;
     private final Primaries primaries;
@@ -82,17 +83,18 @@ public final class Link implements AutoCloseable {
     }
 
     /**
-     * Returns a connection as {@link #connection} does, but first replaces the connection if it broke while idle, for
-     * example because the server restarted. A write on a broken connection would fail with an unknown outcome, and
-     * could therefore not be retried.
+     * Returns a connection as {@link #connection} does, but first replaces the connection if the server has closed it
+     * while it was idle, for example in a restart. A write on that connection would fail with an unknown outcome, which
+     * takes longer to retry. The check sends nothing.
      */
-    public Connection testedConnection() throws SQLException {
+    public Connection checkedConnection() throws SQLException {
         Session open = current;
-        if (open != null && System.nanoTime() - idleSince > IDLE_NANOS) {
-            try (Statement ping = open.connection().createStatement()) {
-                ping.execute("");
+        if (open != null && (open.connection().isClosed() || System.nanoTime() - idleSince > IDLE_NANOS)) {
+            try {
+                // This reads the server's last message or the end of the stream, if either has arrived.
+                open.connection().unwrap(PGConnection.class).getNotifications(1);
             } catch (SQLException e) {
-                dropAfter(e);
+                drop();
             }
         }
         return connection();

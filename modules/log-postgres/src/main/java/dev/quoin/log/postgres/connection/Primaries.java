@@ -117,7 +117,7 @@ public final class Primaries implements AutoCloseable {
         try (var _ = session.connection()) {
             while (compareWithChosen(session) > 0 && appends.get() == appendsBefore && !closed) {
                 LockSupport.parkNanos(TICK_NANOS);
-                consider(session, Session.hasSynchronousStandbys(session.connection()));
+                consider(session, Standbys.areConnected(session.connection()));
             }
         }
     }

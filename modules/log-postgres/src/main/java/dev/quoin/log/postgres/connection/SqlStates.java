@@ -21,8 +21,8 @@ public final class SqlStates {
     private SqlStates() {}
 
     /**
-     * Returns true if it is certain that the failed transaction did not commit. Any other error may come from a proxy
-     * that has lost the response to the commit, as Pgpool-II's XX000 does.
+     * Returns true if it is certain that the transaction in which the error occurred did not commit. Any other error
+     * may come from a proxy that has lost the response to the commit, as Pgpool-II's XX000 does.
      */
     public static boolean isRefusal(SQLException failure) {
         return REFUSALS.contains(String.valueOf(failure.getSQLState()));

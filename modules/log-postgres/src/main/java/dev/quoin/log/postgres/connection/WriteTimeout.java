@@ -24,7 +24,12 @@ public final class WriteTimeout {
      */
     public static void execute(PreparedStatement statement, long bytes, Duration timeout) throws SQLException {
         if (bytes <= BUFFERED_BYTES) {
-            statement.execute();
+            try {
+                statement.execute();
+            } catch (IllegalStateException e) {
+                // The driver throws this if a proxy has replaced a response with an error, but forwards the later ones.
+                throw new SQLException("the responses do not match the statements", e);
+            }
             return;
         }
         FutureTask<Boolean> execution = new FutureTask<>(statement::execute);
