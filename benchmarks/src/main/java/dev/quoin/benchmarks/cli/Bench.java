@@ -41,7 +41,15 @@ import picocli.CommandLine.Spec;
         name = "bench",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        subcommands = {Cluster.class, Upkeep.class, Sustained.class, Profile.class, Render.class, Join.class, Diff.class
+        subcommands = {
+            Cluster.class,
+            Upkeep.class,
+            Sustained.class,
+            Profile.class,
+            Render.class,
+            Join.class,
+            Diff.class,
+            Delay.class
         },
         description = {
             "Measures requests/s, latency and server CPU per request.",

@@ -14,7 +14,7 @@ import java.util.concurrent.BlockingQueue;
  * A TCP proxy that delays both directions. Each direction has a reading and a writing thread with a bounded queue
  * between them, so the delays of consecutive messages overlap, as on a network.
  */
-final class DelayedLink implements Closeable {
+public final class DelayedLink implements Closeable {
     private static final int CHUNK_BYTES = 16 << 10;
     private static final int MAX_CHUNKS = 512;
 
@@ -25,7 +25,8 @@ final class DelayedLink implements Closeable {
     /** Bytes in transit. An empty chunk ends the connection. */
     private record Chunk(long dueNanos, ByteString bytes) {}
 
-    DelayedLink(InetSocketAddress address, InetSocketAddress target, Duration delay) throws IOException {
+    /** Starts to accept connections at an address. The delay applies to each direction. */
+    public DelayedLink(InetSocketAddress address, InetSocketAddress target, Duration delay) throws IOException {
         this.target = target;
         this.delay = delay;
         listener = new ServerSocket(address.getPort(), 0, address.getAddress());
