@@ -20,13 +20,16 @@ class FlagsTest {
     private static final Pattern GO_FLAG = Pattern.compile("flags?\\.\\w+\\((?:&[\\w.]+, )?\"([a-z-]+)\"");
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(/?\\*|//|#(?!!)).*$");
 
-    /** Flags of java, curl, podman, helm and the Kubernetes programs. */
+    /** Flags of java, curl, dpkg, gpg, sha256sum, podman, helm and the Kubernetes programs. */
     private static final Set<String> THIRD_PARTY_FLAGS = Set.of(
             "--add-exports",
             "--add-opens",
             "--enable-native-access",
             "--sun-misc-unsafe-memory-access",
             "--http2",
+            "--add-architecture",
+            "--import",
+            "--ignore-missing",
             "--set",
             "--reuse-values",
             "--from-literal",
