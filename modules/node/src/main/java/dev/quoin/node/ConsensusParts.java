@@ -179,6 +179,7 @@ final class ConsensusParts {
                 ? parts.add(LinearizableReads.ofLeader(consensus, host, timeout, waitingBytes, storage.heap.parent()))
                 : reads;
         trimmer = parts.add(new LogTrimmer(host, storage.backend, consensus, machine::appliedBytes, options.store()));
+        storage.compactor.syncThrough(trimmer::syncAfterCompaction);
 
         housekeeping = parts.add(host.startAgent("housekeeping", HOUSEKEEPING_INBOX, () -> {}));
         directory.start(housekeeping);

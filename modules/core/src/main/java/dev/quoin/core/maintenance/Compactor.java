@@ -9,6 +9,7 @@ import dev.quoin.core.store.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,9 @@ public final class Compactor implements AutoCloseable {
 
     private static final long INDEX_RETRY_NANOS = 10_000_000_000L;
 
+    /** A compaction of fewer rows leaves too few deleted records to slow down reads. */
+    private static final long MIN_ROWS_FOR_SYNC = 1000;
+
     private final AtomicBoolean indexing = new AtomicBoolean();
     private final Clock clock;
     private final Meters.Histogram pauses;
@@ -35,7 +39,9 @@ public final class Compactor implements AutoCloseable {
     private final List<Waiting> waiting = new ArrayList<>();
     private long begun = -1;
     private long steppingSince = -1;
+    private long rows;
     private boolean isResting;
+    private volatile Consumer<Runnable> syncs = Runnable::run;
     private volatile long lastCommit;
     private volatile boolean closing;
 
@@ -62,6 +68,11 @@ public final class Compactor implements AutoCloseable {
                 "etcd_debugging_mvcc_db_compaction_last",
                 "The unix time of the last db compaction. Resets to 0 on start.");
         this.agent = host.startAgent("compactor", INBOX, () -> {});
+    }
+
+    /** Sets the function that syncs the store after a large compaction, and then runs its argument. */
+    public void syncThrough(Consumer<Runnable> function) {
+        syncs = function;
     }
 
     /** Resumes any compaction that an earlier run left unfinished. */
@@ -136,8 +147,14 @@ public final class Compactor implements AutoCloseable {
             }
             boolean done = compaction.step();
             pauses.observe(compaction.stepNanos() / NANOS_PER_MILLI);
-            notifyWaiters();
+            rows += compaction.stepRows();
+            if (done && rows >= MIN_ROWS_FOR_SYNC) {
+                notifyWaitersAfterSync();
+            } else {
+                notifyWaiters();
+            }
             if (done) {
+                rows = 0;
                 totals.observe((clock.nanoTime() - steppingSince) / NANOS_PER_MILLI);
                 steppingSince = -1;
                 long unixSeconds = clock.wallMillis() / 1000;
@@ -157,13 +174,24 @@ public final class Compactor implements AutoCloseable {
     }
 
     private void notifyWaiters() {
-        waiting.removeIf(one -> {
-            boolean removed = store.compactedDone() >= one.revision;
-            if (removed) {
-                one.task.run();
+        takeFinished().forEach(Runnable::run);
+    }
+
+    /** A backend may keep deleted records in memory until it syncs, and each read must skip them there. */
+    private void notifyWaitersAfterSync() {
+        List<Runnable> finished = takeFinished();
+        Runnable notify = () -> finished.forEach(Runnable::run);
+        syncs.accept(() -> {
+            if (!agent.offer(notify)) {
+                notify.run();
             }
-            return removed;
         });
+    }
+
+    private List<Runnable> takeFinished() {
+        List<Runnable> finished = new ArrayList<>();
+        waiting.removeIf(one -> store.compactedDone() >= one.revision && finished.add(one.task));
+        return finished;
     }
 
     @Override

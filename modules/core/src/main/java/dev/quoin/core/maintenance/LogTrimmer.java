@@ -59,6 +59,7 @@ public final class LogTrimmer implements AutoCloseable {
     private final int burstFactor;
     private long lastSync;
     private long lastBytes;
+    private long nextCompactionSync;
     private long seenIndex;
     private int ticks = 1;
     private boolean lacksSpace;
@@ -85,6 +86,7 @@ public final class LogTrimmer implements AutoCloseable {
                         "The duration of the background syncs that make the store durable.",
                         Meters.exponential(0.001, 2, 14));
         this.lastSync = host.clock().nanoTime();
+        this.nextCompactionSync = lastSync;
         this.agent = host.startAgent("store-sync", INBOX, () -> {});
     }
 
@@ -97,11 +99,26 @@ public final class LogTrimmer implements AutoCloseable {
         return full;
     }
 
+    /**
+     * Syncs the store after a compaction, and then runs a task. Skips the sync if the volume lacks space, or if another
+     * compaction has just had one. Thread-safe.
+     */
+    public void syncAfterCompaction(Runnable then) {
+        boolean accepted = agent.offer(() -> {
+            long now = host.clock().nanoTime();
+            if (!full && now - nextCompactionSync >= 0 && !isPostponed()) {
+                sync();
+                nextCompactionSync = host.clock().nanoTime() + policy.syncPause().toNanos();
+            }
+            then.run();
+        });
+        if (!accepted) {
+            then.run();
+        }
+    }
+
     private void tick() {
         if (isDue() && !isPostponed()) {
-            lastSync = host.clock().nanoTime();
-            // Read the byte count before the sync, so that entries applied during this sync count toward the next sync.
-            lastBytes = appliedBytes.getAsLong();
             sync();
         }
         long applied = backend.appliedIndex();
@@ -114,6 +131,9 @@ public final class LogTrimmer implements AutoCloseable {
      * Syncs the store. A full disk loses no data, because the log keeps the entries that are not durable in the store.
      */
     private void sync() {
+        lastSync = host.clock().nanoTime();
+        // Read the byte count before the sync, so that entries applied during this sync count toward the next sync.
+        lastBytes = appliedBytes.getAsLong();
         try {
             long durable = backend.sync();
             syncs.observeNanos(host.clock().nanoTime() - lastSync);

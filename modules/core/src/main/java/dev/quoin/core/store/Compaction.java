@@ -82,6 +82,11 @@ public final class Compaction {
         return stepNanos;
     }
 
+    /** Returns the number of revision log rows that the last step processed. */
+    public long stepRows() {
+        return lastRows;
+    }
+
     /** Returns {@link #stepNanos} without the time for the rows that were added to keep pace with the writes. */
     public long baseStepNanos() {
         return stepNanos * rowsPerStep / Math.max(rowsPerStep, lastRows);

@@ -15,10 +15,15 @@ import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The compactor leaves time for the writes. */
+/** Tests the pace of the compactor, and the end of a compaction. */
 class CompactorTest {
     private static final int REVISIONS = 2000;
     private static final int REST_FACTOR = 1000;
@@ -30,14 +35,7 @@ class CompactorTest {
         MemoryBackendProvider provider = new MemoryBackendProvider();
         try (StorageBackend backend = provider.open(
                 provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL))) {
-            Store store = Store.open(backend);
-            StoreTxn puts = store.begin();
-            for (int i = 0; i < REVISIONS; i++) {
-                puts.put("key".getBytes(UTF_8), new byte[0], 0, 0, 0);
-                puts.endRequest();
-            }
-            store.commit(puts, 1);
-
+            Store store = filled(backend);
             try (Compactor compactor = new Compactor(hostWhoseWorkTakesTime(), store, REST_FACTOR)) {
                 for (int i = 0; i < 50; i++) {
                     StoreTxn txn = store.begin();
@@ -52,6 +50,44 @@ class CompactorTest {
                 assertThat(store.compactedDone()).isEqualTo(store.compacted());
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0", "2000, 1"})
+    void onlyALargeCompactionEndsWithASync(int revision, int expectedSyncs) {
+        MemoryBackendProvider provider = new MemoryBackendProvider();
+        try (StorageBackend backend = provider.open(
+                provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL))) {
+            Store store = filled(backend);
+            List<Runnable> syncs = new ArrayList<>();
+            AtomicBoolean isFinished = new AtomicBoolean();
+            try (Compactor compactor = new Compactor(host, store, 0)) {
+                compactor.syncThrough(syncs::add);
+                compactor.whenRemoved(revision, () -> isFinished.set(true));
+                StoreTxn txn = store.begin();
+                txn.compact(revision);
+                store.commit(txn, 2);
+                compactor.committed();
+                host.simulation().runFor(Duration.ofSeconds(1));
+                assertThat(syncs).hasSize(expectedSyncs);
+                assertThat(isFinished.get()).isEqualTo(syncs.isEmpty());
+
+                syncs.forEach(Runnable::run);
+                host.simulation().runFor(Duration.ofSeconds(1));
+                assertThat(isFinished).isTrue();
+            }
+        }
+    }
+
+    private static Store filled(StorageBackend backend) {
+        Store store = Store.open(backend);
+        StoreTxn puts = store.begin();
+        for (int i = 0; i < REVISIONS; i++) {
+            puts.put("key".getBytes(UTF_8), new byte[0], 0, 0, 0);
+            puts.endRequest();
+        }
+        store.commit(puts, 1);
+        return store;
     }
 
     /** Each reading of this host's clock takes 1 ms. */

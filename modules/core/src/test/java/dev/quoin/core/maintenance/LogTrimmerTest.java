@@ -10,10 +10,12 @@ import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A store without new entries is synced only if its backend asks for that. */
+/** A store without new entries is synced only if its backend asks for that, or after a compaction. */
 class LogTrimmerTest {
     private final SimHost host = SimHost.alone(1);
     private boolean wantsSync;
@@ -33,6 +35,22 @@ class LogTrimmerTest {
             wantsSync = true;
             host.simulation().runFor(Duration.ofSeconds(5));
             assertThat(syncs).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void compactionsCauseAtMostOneSyncPerPause() {
+        MemoryBackendProvider provider = new MemoryBackendProvider();
+        try (StorageBackend memory = provider.open(
+                        provider.configSpec().read(Map.of()), new StorageBackendContext(Path.of("data"), Tables.ALL));
+                LogTrimmer trimmer =
+                        new LogTrimmer(host, asking(memory), new LaggingLog(host), () -> 0, StoreOptions.DEFAULT)) {
+            List<Integer> syncsAtTheEnd = new ArrayList<>();
+            for (int millis : new int[] {10, 5000, 10}) {
+                trimmer.syncAfterCompaction(() -> syncsAtTheEnd.add(syncs));
+                host.simulation().runFor(Duration.ofMillis(millis));
+            }
+            assertThat(syncsAtTheEnd).containsExactly(1, 1, 2);
         }
     }
 
