@@ -63,6 +63,7 @@ final class Traffic {
     private final WatchDelays watchDelays;
     private final List<Histogram> leaseNanosByMinute;
     private final Histogram leaseNanosOfTurn = new Histogram(3);
+    private final Histogram getNanos = new Histogram(2);
     private final Histogram lateNanos = new Histogram(2);
     private final Map<String, Long> errors = new TreeMap<>();
 
@@ -123,7 +124,7 @@ final class Traffic {
         atRate(rates.leaseUpdates(), this::updateLease);
         atRate(rates.nodeUpdates(), planned -> write(state.nodes.next(), 0, planned, () -> {}));
         atRate(rates.replacements(), planned -> replacePod(state.nextReplacement(), 0, planned));
-        atRate(rates.gets(), _ -> getPod());
+        atRate(rates.gets(), this::getPod);
         if (rates.replacements() > 0) {
             double leaseNanos = 1e9 * EVENTS_PER_LEASE / (EVENTS_PER_POD * rates.replacements());
             schedule.every(0, Math.min(leaseNanos, (double) MINUTE_NANOS), _ -> grantEventLease());
@@ -216,10 +217,14 @@ final class Traffic {
         });
     }
 
-    private void getPod() {
+    private void getPod(long planned) {
         ByteString key = state.podKey(random.nextInt(rates.pods()));
         RangeRequest get = RangeRequest.newBuilder().setKey(key).build();
-        send(anyApiServer(), EtcdMethods.KV_RANGE, get, _ -> {});
+        send(anyApiServer(), EtcdMethods.KV_RANGE, get, _ -> {
+            if (planned >= measuredFrom) {
+                getNanos.recordValue(schedule.now() - planned);
+            }
+        });
     }
 
     private void grantEventLease() {
@@ -374,6 +379,8 @@ final class Traffic {
         putTime(figures, ClusterReport.LEASE_P50, leaseNanos.getValueAtPercentile(50), 1e6);
         putTime(figures, ClusterReport.LEASE_P99, leaseNanos.getValueAtPercentile(99), 1e6);
         putTime(figures, "Lease update p99 of the worst minute, ms", worstMinute, 1e6);
+        putTime(figures, "get p50, ms", getNanos.getValueAtPercentile(50), 1e6);
+        putTime(figures, "get p99, ms", getNanos.getValueAtPercentile(99), 1e6);
         putTime(figures, "watch delay p50, ms", watchDelays.nanos.getValueAtPercentile(50), 1e6);
         putTime(figures, "watch delay p99, ms", watchDelays.nanos.getValueAtPercentile(99), 1e6);
         putTime(figures, "delay in the load generator p99, ms", lateNanos.getValueAtPercentile(99), 1e6);
