@@ -150,6 +150,11 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    /** Makes all applied entries durable in the store. Thread-safe. */
+    public void syncStore() {
+        storage.backend.sync();
+    }
+
     /** Starts to take part in the cluster. */
     public void start() {
         cluster.start();

@@ -286,9 +286,9 @@ public interface ConsensusNode extends AutoCloseable {
         }
 
         /**
-         * Returns true if the command's request is still pending, and would be proposed again after the term of {@link
-         * #sent} has ended. An engine that may have lost the command MAY end that term, so that the request need not
-         * time out. Must not block.
+         * Returns true if the command's request is still pending, and would be proposed again after the term of
+         * {@link #sent} has ended. An engine that may have lost the command MAY end that term, so that the request need
+         * not time out. Must not block.
          */
         default boolean wouldRepeat() {
             return false;

@@ -50,4 +50,12 @@ public interface Host {
      * fsync. Does not return.
      */
     void fatal(String reason, Throwable cause);
+
+    /**
+     * Terminates the process as {@link #fatal} does, but first makes all applied entries durable in the member's store.
+     * Returns if it cannot make them durable. The default always returns.
+     *
+     * <p>Blocks: until the store has been synced.
+     */
+    default void fatalAfterSync(String reason, Throwable cause) {}
 }

@@ -108,7 +108,8 @@ public final class LogTrimmer implements AutoCloseable {
             long now = host.clock().nanoTime();
             if (!full && now - nextCompactionSync >= 0 && !isPostponed()) {
                 sync();
-                nextCompactionSync = host.clock().nanoTime() + policy.syncPause().toNanos();
+                nextCompactionSync =
+                        host.clock().nanoTime() + policy.syncPause().toNanos();
             }
             then.run();
         });

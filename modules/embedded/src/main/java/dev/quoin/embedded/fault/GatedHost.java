@@ -53,4 +53,9 @@ record GatedHost(Host host, Gate gate, String member) implements Host {
     public void fatal(String reason, Throwable cause) {
         host.fatal(reason, cause);
     }
+
+    @Override
+    public void fatalAfterSync(String reason, Throwable cause) {
+        host.fatalAfterSync(reason, cause);
+    }
 }

@@ -21,16 +21,26 @@ record LastRecord(long position, byte[] record) {
         return other.position >= position ? other : this;
     }
 
-    /** Returns true if the table has this record. A table that is trimmed beyond it may be another cluster's log. */
-    boolean isIn(Connection connection, LogTable table) throws SQLException {
+    /** The result of a search for the record. */
+    enum Presence {
+        FOUND,
+        /** The table begins after the record, so it is a copy in which the member lags, or another cluster's log. */
+        TRIMMED,
+        MISSING
+    }
+
+    Presence findIn(Connection connection, LogTable table) throws SQLException {
         try (PreparedStatement find = connection.prepareStatement(FIND.formatted(table.name()))) {
             find.setLong(1, position);
             try (ResultSet row = find.executeQuery()) {
                 if (!row.next()) {
-                    return false;
+                    return Presence.MISSING;
                 }
                 byte[] found = row.getBytes(2);
-                return position == 0 || row.getLong(1) == position && Arrays.equals(found, record);
+                if (position == 0 || row.getLong(1) == position && Arrays.equals(found, record)) {
+                    return Presence.FOUND;
+                }
+                return row.getLong(1) > position || found.length == 0 ? Presence.TRIMMED : Presence.MISSING;
             }
         }
     }

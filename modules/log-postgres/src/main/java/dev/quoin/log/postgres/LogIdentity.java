@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a complete copy replaces the table, as after {@code pg_upgrade}, the process exits, so that its successor can
  * move to the copy with the other members. If the copy lacks a record, the process refuses it but keeps running: an
- * exit would discard the unsynced state, which may hold the only evidence of that loss.
+ * exit would discard the unsynced state, which may hold the only evidence of that loss. If the copy is trimmed beyond
+ * that record, it may be either, so the process exits only after it has synced its state.
  */
 final class LogIdentity {
     private static final String QUERY = "SELECT oid, %s FROM pg_database WHERE datname = current_database()";
@@ -87,12 +88,14 @@ final class LogIdentity {
     }
 
     private ClusterException replaced(Connection connection) throws SQLException {
-        if (Objects.requireNonNull(last.get()).isIn(connection, table)) {
-            ClusterException cause = database.failure(
-                    Reason.CORRUPT,
-                    "the log's table was replaced by a copy: start this member again;"
-                            + " the cluster serves after all members have restarted");
-            host.fatal(String.valueOf(cause.getMessage()), cause);
+        ClusterException copy = database.failure(
+                Reason.CORRUPT,
+                "the log's table was replaced by a copy: start this member again;"
+                        + " the cluster serves after all members have restarted");
+        switch (Objects.requireNonNull(last.get()).findIn(connection, table)) {
+            case FOUND -> host.fatal(String.valueOf(copy.getMessage()), copy);
+            case TRIMMED -> host.fatalAfterSync(String.valueOf(copy.getMessage()), copy);
+            case MISSING -> {}
         }
         return database.failure(
                 Reason.CORRUPT, "the log's table was replaced: unless it is still being restored, it lost records");

@@ -28,11 +28,12 @@ final class Client implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final SharedLog log;
+    private final ThreadHost host;
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
 
     Client(long member, Map<String, String> config) {
         PostgresLogProvider provider = new PostgresLogProvider();
-        ThreadHost host = new ThreadHost(new PrometheusMeters(false), new FileDisk(), exit::complete);
+        host = new ThreadHost(new PrometheusMeters(false), new FileDisk(), exit::complete);
         log = provider.open(
                 provider.configSpec().read(config), new SharedLogContext(host, new MemberIdentity(0xc1, member)));
     }
@@ -59,6 +60,10 @@ final class Client implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    void syncStoreThrough(Runnable task) {
+        host.syncStoreThrough(task);
     }
 
     /** Returns the code with which the log would have ended the process. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
@@ -237,6 +238,35 @@ class MistakesTest {
             assertThat(read).isNotCompleted();
             assertThat(sql.value("SELECT count(*) FROM " + table + " WHERE record = 'c'"))
                     .isEqualTo("0");
+        }
+    }
+
+    /** The table is a complete copy in which the member lags, or another cluster's log. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "beyond | UPDATE %s SET position = position + 9",
+                "exactly | DELETE FROM %s WHERE position < 2; UPDATE %<s SET record = ''"
+            })
+    void exitsForTrimmedCopyOnlyAfterTheStoreIsSynced(String table, String trim) {
+        try (Client client = new Client(1, with("table", table));
+                Sql sql = new Sql(server)) {
+            result(client.append(0, "a", "b"));
+            swapForCopy(sql, table, trim);
+            client.syncStoreThrough(() -> {
+                throw new StorageException(StorageException.Kind.FULL, "no space");
+            });
+            assertThat(failure(client.read(1)).reason()).isEqualTo(Reason.CORRUPT);
+            assertThat(client.exit()).isNotDone();
+
+            CompletableFuture<Boolean> syncedBeforeExit = new CompletableFuture<>();
+            client.syncStoreThrough(
+                    () -> syncedBeforeExit.complete(!client.exit().isDone()));
+            CompletableFuture<List<String>> read = client.read(1);
+            assertThat(result(client.exit())).isEqualTo(3);
+            assertThat(syncedBeforeExit).isCompletedWithValue(true);
+            assertThat(read).isNotCompleted();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.storage.StorageException;
 import dev.quoin.server.metrics.PrometheusMeters;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
@@ -35,6 +36,7 @@ public final class ThreadHost implements Host {
     private final IntConsumer halt;
     private volatile FailureExplainer blame = thrown -> null;
     private volatile Consumer<@Nullable Throwable> beforeHalt = cause -> {};
+    private volatile @Nullable Runnable storeSync;
 
     /** Translates a failure into a more helpful message for the operator. */
     @FunctionalInterface
@@ -123,6 +125,26 @@ public final class ThreadHost implements Host {
     /** Sets a task that receives the cause of a fatal error before the process halts. */
     public void beforeHalt(Consumer<@Nullable Throwable> task) {
         beforeHalt = task;
+    }
+
+    /** Sets the task that syncs the member's store for {@link #fatalAfterSync}. */
+    public void syncStoreThrough(Runnable task) {
+        storeSync = task;
+    }
+
+    @Override
+    public void fatalAfterSync(String reason, Throwable cause) {
+        Runnable sync = storeSync;
+        if (sync == null) {
+            return;
+        }
+        try {
+            sync.run();
+        } catch (StorageException e) {
+            LOG.debug("not exiting, because the store cannot be synced", e);
+            return;
+        }
+        fatal(reason, cause);
     }
 
     @Override

@@ -159,6 +159,7 @@ final class NodeAssembly implements AutoCloseable {
             StoreHome store = store(home);
             PeerTransport peers = opened.add(peers(home.plan().identity()));
             node = opened.add(node(home, store, peers));
+            host.syncStoreThrough(node::syncStore);
             if (embedding instanceof OwnProcess) {
                 HeapAccounts.setForProcess(node.heap());
             }

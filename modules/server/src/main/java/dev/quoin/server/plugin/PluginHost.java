@@ -53,4 +53,9 @@ record PluginHost(Host host, ClassLoader loader) implements Host {
     public void fatal(String reason, Throwable cause) {
         host.fatal(reason, cause);
     }
+
+    @Override
+    public void fatalAfterSync(String reason, Throwable cause) {
+        host.fatalAfterSync(reason, cause);
+    }
 }
