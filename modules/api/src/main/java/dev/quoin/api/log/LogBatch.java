@@ -10,4 +10,9 @@ import java.util.List;
  * @param records the records, in position order and without gaps. The list can be empty only if the requested record
  *     has been trimmed. In that case, {@code first} is the lowest readable position. The arrays must not be modified.
  */
-public record LogBatch(long first, List<byte[]> records) {}
+public record LogBatch(long first, List<byte[]> records) {
+    /** Returns the position of the last record, or {@code first - 1} if there is none. */
+    public long last() {
+        return first + records.size() - 1;
+    }
+}

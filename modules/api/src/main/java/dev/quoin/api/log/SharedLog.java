@@ -1,5 +1,6 @@
 package dev.quoin.api.log;
 
+import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import java.util.List;
 
@@ -16,8 +17,8 @@ import java.util.List;
  *
  * <p>Blocks: only {@link #close} does.
  *
- * <p>Errors: {@link dev.quoin.api.peer.ClusterException} with a one-line message that names the service and its error.
- * The message is shown to the operator verbatim.
+ * <p>Errors: {@link ClusterException} with a one-line message that names the service and its error. The message is
+ * shown to the operator verbatim.
  */
 public interface SharedLog extends AutoCloseable {
     /** The maximum size of a record, in bytes. Every log accepts records up to this size. */
@@ -54,6 +55,28 @@ public interface SharedLog extends AutoCloseable {
      */
     default void appendAnchored(long known, byte[] anchor, List<byte[]> records, Completion<Long> done) {
         append(known, records, done);
+    }
+
+    /**
+     * Appends records as {@link #appendAnchored} does, and returns the end of the log. If that reaches back to the
+     * anchor, the caller can apply its records without waiting for a read. The default returns only the last record.
+     *
+     * @param done receives consecutive, durable records that end with the last appended one. Only a log that has
+     *     checked the anchor may return more than that record. It should add at most a few dozen small records of other
+     *     appends.
+     */
+    default void appendAndRead(long known, byte[] anchor, List<byte[]> records, Completion<LogBatch> done) {
+        appendAnchored(known, anchor, records, new Completion<>() {
+            @Override
+            public void done(Long position) {
+                done.done(new LogBatch(position, List.of(records.getLast())));
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                done.failed(cause);
+            }
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.quoin.log.postgres;
 
+import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.log.postgres.connection.Database;
@@ -95,7 +96,8 @@ final class Appender {
         this.durability = durability;
         String notify = ANNOUNCE.formatted(table.name(), tuning.announce() ? END : "''");
         this.sql = INSERT.formatted(table.name(), durability.condition(), table.lock(), table.oid())
-                + durability.confirmation(END + " <> ''", notify);
+                + durability.confirmation(END + " <> ''", notify)
+                + ";" + Gap.query(table, END);
         this.announce = "SELECT " + notify;
     }
 
@@ -130,19 +132,23 @@ final class Appender {
         }
         link.markIdle();
         primaries.appendSucceeded();
-        long last = stored.after();
+        List<byte[]> records = new ArrayList<>(stored.gap());
+        long first = stored.after() + 1 - records.size();
+        int size = records.size();
+        group.forEach(append -> records.addAll(append.records()));
         for (Append append : group) {
-            last += append.records().size();
-            identity.saw(last, append.records().getLast());
-            append.done().done(last);
+            size += append.records().size();
+            LogBatch end = new LogBatch(first, records.subList(0, size));
+            identity.saw(end.last(), append.records().getLast());
+            append.done().done(end);
         }
         if (!stored.isAnnounced()) {
             announce(connection);
         }
     }
 
-    /** A durable batch, which follows a position. */
-    private record Stored(long after, boolean isAnnounced) {}
+    /** A durable batch, which follows a position. The gap is empty, or ends at that position. */
+    private record Stored(long after, boolean isAnnounced, List<byte[]> gap) {}
 
     private void announce(Connection connection) {
         try (PreparedStatement statement = connection.prepareStatement(announce)) {
@@ -178,6 +184,8 @@ final class Appender {
             statement.setLong(4, known);
             statement.setLong(5, identity.tableOid());
             statement.setString(6, batch);
+            long earliest = anchored.stream().mapToLong(Append::known).min().orElse(Long.MAX_VALUE);
+            Gap.bind(statement, 7, earliest, identity.tableOid(), records.length);
             // Allow one timeout for sending and one for the response.
             long bytes = group.stream().mapToLong(Append::bytes).sum() + (long) LENGTH_BYTES * records.length;
             WriteTimeout.execute(statement, bytes, database.timeout().multipliedBy(2));
@@ -185,7 +193,9 @@ final class Appender {
             // Skip the result of the insert's commit.
             statement.getMoreResults();
             statement.getMoreResults();
-            return new Stored(after, durability.requireConfirmed(statement, Reason.TIMEOUT));
+            boolean isAnnounced = durability.requireConfirmed(statement, Reason.TIMEOUT);
+            statement.getMoreResults();
+            return new Stored(after, isAnnounced, Gap.read(statement, after));
         } catch (SQLException e) {
             throw link.failure(
                     SqlStates.isRefusal(e) && isRolledBack(connection, batch) ? Reason.IO : Reason.TIMEOUT, e);

@@ -97,6 +97,21 @@ final class PostgresLog implements SharedLog {
 
     @Override
     public void appendAnchored(long known, byte[] anchor, List<byte[]> records, Completion<Long> done) {
+        appendAndRead(known, anchor, records, new Completion<>() {
+            @Override
+            public void done(LogBatch end) {
+                done.done(end.last());
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                done.failed(cause);
+            }
+        });
+    }
+
+    @Override
+    public void appendAndRead(long known, byte[] anchor, List<byte[]> records, Completion<LogBatch> done) {
         // The writer may be stuck in a trim or a notification.
         primaries.appendWaits();
         if (!writer.offer(() -> appender.add(new Append(known, anchor, records, done)))) {

@@ -62,8 +62,7 @@ final class Reader {
             found = find(connection, after, durable.awaitAfter(after), maxBytes);
         }
         if (!found.records().isEmpty()) {
-            identity.saw(
-                    found.first() + found.records().size() - 1, found.records().getLast());
+            identity.saw(found.last(), found.records().getLast());
         }
         return found;
     }

@@ -84,9 +84,19 @@ final class Client implements AutoCloseable {
         return answer.future;
     }
 
+    CompletableFuture<List<String>> appendAndRead(long known, String anchor, String record) {
+        Answer<LogBatch> answer = new Answer<>();
+        log.appendAndRead(known, anchor.getBytes(UTF_8), List.of(record.getBytes(UTF_8)), answer);
+        return texts(answer);
+    }
+
     CompletableFuture<List<String>> read(long after) {
         Answer<LogBatch> answer = new Answer<>();
         log.read(after, 1 << 20, answer);
+        return texts(answer);
+    }
+
+    private static CompletableFuture<List<String>> texts(Answer<LogBatch> answer) {
         return answer.future.thenApply(batch -> batch.records().stream()
                 .map(record -> new String(record, UTF_8))
                 .toList());

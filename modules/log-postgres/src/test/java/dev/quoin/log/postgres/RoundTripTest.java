@@ -10,6 +10,7 @@ import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -64,10 +65,24 @@ class RoundTripTest {
             sql.run("LISTEN quoin_log");
             int before = proxy.roundTrips();
             for (int known = 1; known <= 12; known++) {
-                result(client.appendAnchored(known, "a", "a"));
+                assertThat(result(client.appendAndRead(1, "a", "b"))).hasSize(known);
             }
             assertThat(proxy.roundTrips() - before).isEqualTo(12);
             assertThat(announced(sql)).endsWith(" 13");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"48, 1, 49", "49, 1, 1", "2, 65536, 3", "2, 65537, 1"})
+    void returnsOtherRecordsOnlyIfTheyAreFewAndSmall(int count, int bytes, int returned) {
+        try (PostgresServer primary = primary("", "");
+                Client client = client(primary.endpoint(), true)) {
+            result(client.append(0, "a"));
+            result(client.append(
+                    1, Collections.nCopies(count, "x".repeat(bytes)).toArray(String[]::new)));
+            assertThat(result(client.appendAndRead(1, "a", "b")))
+                    .hasSize(returned)
+                    .endsWith("b");
         }
     }
 

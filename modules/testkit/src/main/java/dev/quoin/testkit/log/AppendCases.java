@@ -3,6 +3,7 @@ package dev.quoin.testkit.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.testkit.rule.Rule;
@@ -124,5 +125,25 @@ interface AppendCases extends LogCases {
         after.appendAnchored(1, "anc".getBytes(UTF_8), List.of(new byte[] {1}), reply);
         assertThat(reply.result()).isEqualTo(3);
         assertThat(after.identity()).isEqualTo(identity);
+    }
+
+    @Test
+    @Rule("The records that an append returns must be those of the log, and end with its own last one (rule 17).")
+    default void appendReturnsTheEndOfTheLog() {
+        SharedLog own = harness().open();
+        SharedLog other = harness().open();
+        long anchor = LogHarness.append(other, "anchor");
+        for (int round = 0; round < 12; round++) {
+            for (int i = 0; i < round; i++) {
+                LogHarness.append(other, "other " + round + " " + i);
+            }
+            Reply<LogBatch> reply = new Reply<>();
+            List<byte[]> records = List.of(("first " + round).getBytes(UTF_8), ("last " + round).getBytes(UTF_8));
+            own.appendAndRead(anchor, "anchor".getBytes(UTF_8), records, reply);
+            LogBatch end = reply.result();
+            assertThat(end.records().stream().map(record -> new String(record, UTF_8)))
+                    .endsWith("last " + round)
+                    .isEqualTo(LogHarness.readUpTo(other, end.first() - 1, end.last()));
+        }
     }
 }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * on the caller's thread. If a read has to wait for an append, the read's completion runs on the appending thread.
  */
 public final class MemoryLog {
+    /** The number of records up to which an append returns all that follow its anchor. */
+    private static final int MAX_RETURNED = 48;
+
     private final List<byte[]> records = new ArrayList<>();
     private final Map<Client, Waiting> waiting = new LinkedHashMap<>();
     private long first = 1;
@@ -62,8 +65,8 @@ public final class MemoryLog {
         return copy;
     }
 
-    private long append(long known, byte[] anchor, List<byte[]> added) {
-        long end;
+    private LogBatch append(long known, byte[] anchor, List<byte[]> added) {
+        LogBatch end;
         Map<Client, Waiting> woken;
         synchronized (this) {
             requireWhole(known);
@@ -71,7 +74,8 @@ public final class MemoryLog {
                 throw new ClusterException(Reason.IO, "the in-memory log no longer holds the record at " + known);
             }
             records.addAll(added);
-            end = end();
+            long from = anchor.length > 0 && end() - known <= MAX_RETURNED ? known + 1 : end();
+            end = new LogBatch(from, List.copyOf(records.subList((int) (from - first), records.size())));
             woken = new LinkedHashMap<>(waiting);
             waiting.clear();
         }
@@ -137,6 +141,11 @@ public final class MemoryLog {
 
         @Override
         public void appendAnchored(long known, byte[] anchor, List<byte[]> added, Completion<Long> done) {
+            answer(done, () -> MemoryLog.this.append(known, anchor, added).last());
+        }
+
+        @Override
+        public void appendAndRead(long known, byte[] anchor, List<byte[]> added, Completion<LogBatch> done) {
             answer(done, () -> MemoryLog.this.append(known, anchor, added));
         }
 

@@ -122,7 +122,22 @@ final class SimulatedClient implements SharedLog {
 
     @Override
     public void appendAnchored(long known, byte[] anchor, List<byte[]> records, Completion<Long> done) {
-        Request<Long> request = begin(done);
+        appendAndRead(known, anchor, records, new Completion<>() {
+            @Override
+            public void done(LogBatch end) {
+                done.done(end.last());
+            }
+
+            @Override
+            public void failed(ClusterException cause) {
+                done.failed(cause);
+            }
+        });
+    }
+
+    @Override
+    public void appendAndRead(long known, byte[] anchor, List<byte[]> records, Completion<LogBatch> done) {
+        Request<LogBatch> request = begin(done);
         if (request != null) {
             simulation.after(way(), () -> {
                 if (reached.getAsBoolean()) {
@@ -134,7 +149,7 @@ final class SimulatedClient implements SharedLog {
         }
     }
 
-    private void arrive(long known, byte[] anchor, List<byte[]> records, Request<Long> request) {
+    private void arrive(long known, byte[] anchor, List<byte[]> records, Request<LogBatch> request) {
         if (held.offer(records, () -> log.appendAnchored(known, anchor, records, new Ignored()))) {
             request.lost();
             return;
@@ -158,10 +173,10 @@ final class SimulatedClient implements SharedLog {
                 }
                 simulation.after(
                         way(),
-                        () -> log.appendAnchored(
+                        () -> log.appendAndRead(
                                 known, anchor, records.subList(half, records.size()), new Rest(request)));
             }
-            default -> log.appendAnchored(known, anchor, records, request);
+            default -> log.appendAndRead(known, anchor, records, request);
         }
     }
 
@@ -214,9 +229,9 @@ final class SimulatedClient implements SharedLog {
     }
 
     /** Completes the second part of an append. If that part is refused, the first may still be stored. */
-    private record Rest(Request<Long> request) implements Completion<Long> {
+    private record Rest(Request<LogBatch> request) implements Completion<LogBatch> {
         @Override
-        public void done(Long position) {
+        public void done(LogBatch position) {
             request.done(position);
         }
 

@@ -19,7 +19,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Applies records on the apply thread, and reads the next batch while the current one is applied. */
@@ -45,7 +46,7 @@ final class LogFeeder implements LogInput.Reader {
     private final Durability durability;
     private final StateTransfer transfer;
     private final Deque<LogBatch> batches = new ArrayDeque<>();
-    private final AtomicBoolean ownRecordsQueued = new AtomicBoolean();
+    private final AtomicReference<@Nullable Runnable> latestAppend = new AtomicReference<>();
     private List<Runnable> pendingTasks = new ArrayList<>();
     /** True once applying has stopped, because the log is corrupt or this member was removed. */
     private volatile boolean ended;
@@ -137,16 +138,15 @@ final class LogFeeder implements LogInput.Reader {
     }
 
     /**
-     * Passes this member's acknowledged records to the apply thread, which may apply them before they are read back
-     * from the log. At most one batch waits, so that a busy apply thread collects neither tasks nor copies of commands.
-     * Skipped records are applied when they are read back. Thread-safe.
+     * Passes the result of an append to the apply thread, which may apply its records before they are read from the
+     * log. Only the latest result waits, so that a busy apply thread collects neither tasks nor copies of commands.
+     * Skipped records are applied when they are read. Thread-safe.
      */
-    void appended(Anchor after, LogBatch own) {
-        if (ownRecordsQueued.compareAndSet(false, true)) {
-            Tasks.deliver(agent, () -> {
-                ownRecordsQueued.set(false);
-                input.appended(after, own);
-            });
+    void appended(Anchor after, LogBatch end) {
+        if (latestAppend.getAndSet(() -> input.appended(after, end)) == null) {
+            Tasks.deliver(
+                    agent,
+                    () -> Objects.requireNonNull(latestAppend.getAndSet(null)).run());
         }
     }
 

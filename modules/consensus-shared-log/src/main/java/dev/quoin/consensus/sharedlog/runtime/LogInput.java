@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the log with one request at a time, and retries during an outage. Runs on the apply thread.
  *
- * <p>This member's own records can be applied early, which saves the client a round trip. A record is applied as soon
- * as the log acknowledges it, if it directly follows its anchor and nothing was read since. The record is still read
- * from the log later, and must then match the applied copy.
+ * <p>The records that an append returns can be applied early, which saves the client a round trip. They must directly
+ * follow the append's anchor, or include the last known record. They are still read from the log later, and must then
+ * match the applied copies.
  *
  * <p>The log may have been replaced after a restart, a snapshot, a failed read or a long silence. The input is then in
  * doubt. It waits for a new record, which shows that the log is long enough, and reads the last known records again
@@ -47,8 +47,8 @@ final class LogInput {
     /** The position of the last record passed to the reader. */
     private long position;
     /**
-     * The position of the last record that was read from the log. Later records may already be applied, if this member
-     * appended them.
+     * The position of the last record that was read from the log. Later records may already be applied, if an append
+     * returned them.
      */
     private long seen;
 
@@ -309,17 +309,20 @@ final class LogInput {
                 && members.voters().size() + members.learners().size() > 1;
     }
 
-    /**
-     * Accepts records that this member appended and the log has acknowledged. If the records directly follow the
-     * current position, they are applied without waiting until they are read back.
-     */
-    void appended(Anchor after, LogBatch own) {
-        if (!ended
-                && after.equals(anchor)
-                && own.first() == position + 1
-                && position - seen < OVERLAP
-                && !wasSilent()) {
-            take(own);
+    /** Applies the records that an append has returned, if they are known to continue the current position. */
+    void appended(Anchor after, LogBatch end) {
+        long known = position + 1 - end.first();
+        if (ended
+                || anchor == null
+                || known < 0
+                || end.last() <= position
+                || end.last() - seen > OVERLAP
+                || wasSilent()) {
+            return;
+        }
+        List<byte[]> records = end.records();
+        if (known == 0 ? after.equals(anchor) : history.at(position) == History.sum(records.get((int) known - 1))) {
+            take(new LogBatch(position + 1, records.subList((int) known, records.size())));
         }
     }
 
@@ -346,7 +349,7 @@ final class LogInput {
             reader.trimmed(batch.first() - 1);
             return;
         }
-        seen = Math.max(seen, batch.first() + batch.records().size() - 1);
+        seen = Math.max(seen, batch.last());
         if (known == batch.records().size()) {
             read();
         } else {
@@ -399,7 +402,7 @@ final class LogInput {
     private void take(LogBatch batch) {
         inDoubt = false;
         history.add(batch);
-        position = batch.first() + batch.records().size() - 1;
+        position = batch.last();
         anchor = Anchor.of(position, batch.records().getLast(), moves);
         reader.took(batch);
     }

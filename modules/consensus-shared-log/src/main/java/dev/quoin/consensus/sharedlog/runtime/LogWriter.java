@@ -3,13 +3,13 @@ package dev.quoin.consensus.sharedlog.runtime;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
-import dev.quoin.api.log.LogBatch;
 import dev.quoin.api.log.SharedLog;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends appends to the log, with exponential backoff after failures. */
@@ -55,42 +55,51 @@ final class LogWriter implements Appends.Sender {
 
     @Override
     public void send(Append append, @Nullable Anchor anchor, List<byte[]> records) {
-        Completion<Long> result = new Completion<>() {
+        if (anchor == null) {
+            log.append(
+                    engine.feeder.progress().position(), records, result(append, null, at -> acknowledged(append, at)));
+        } else {
+            log.appendAndRead(anchor.position(), anchor.prefix(), records, result(append, anchor, end -> {
+                acknowledged(append, end.last());
+                if (tuning.ownRecords()) {
+                    engine.feeder.appended(anchor, end);
+                }
+            }));
+        }
+    }
+
+    /** Returns a completion that continues on the engine thread. */
+    private <T> Completion<T> result(Append append, @Nullable Anchor anchor, Consumer<T> stored) {
+        return new Completion<>() {
             @Override
-            public void done(Long position) {
-                engine.deliver(() -> {
-                    long now = clock.nanoTime();
-                    durations.observeNanos(now - append.begun);
-                    outage.over(now);
-                    pause = 0;
-                    engine.acknowledged(append, position);
-                    if (tuning.ownRecords() && anchor != null && records.size() == 1) {
-                        // Apply early only if the append has a single record. If it has several, other members' records
-                        // may lie between them.
-                        engine.feeder.appended(anchor, new LogBatch(position, records));
-                    }
-                });
+            public void done(T result) {
+                engine.deliver(() -> stored.accept(result));
             }
 
             @Override
             public void failed(ClusterException cause) {
-                engine.deliver(() -> {
-                    long now = clock.nanoTime();
-                    outage.failed(cause, now);
-                    pause = Math.clamp(2 * pause, MIN_BACKOFF, MAX_BACKOFF);
-                    pausedUntil = now + pause;
-                    boolean certain = REFUSALS.contains(cause.reason());
-                    engine.failed(append, certain);
-                    if (anchor != null && certain) {
-                        engine.feeder.refused(anchor);
-                    }
-                });
+                engine.deliver(() -> notAcknowledged(append, anchor, cause));
             }
         };
-        if (anchor == null) {
-            log.append(engine.feeder.progress().position(), records, result);
-        } else {
-            log.appendAnchored(anchor.position(), anchor.prefix(), records, result);
+    }
+
+    private void acknowledged(Append append, long position) {
+        long now = clock.nanoTime();
+        durations.observeNanos(now - append.begun);
+        outage.over(now);
+        pause = 0;
+        engine.acknowledged(append, position);
+    }
+
+    private void notAcknowledged(Append append, @Nullable Anchor anchor, ClusterException cause) {
+        long now = clock.nanoTime();
+        outage.failed(cause, now);
+        pause = Math.clamp(2 * pause, MIN_BACKOFF, MAX_BACKOFF);
+        pausedUntil = now + pause;
+        boolean certain = REFUSALS.contains(cause.reason());
+        engine.failed(append, certain);
+        if (anchor != null && certain) {
+            engine.feeder.refused(anchor);
         }
     }
 

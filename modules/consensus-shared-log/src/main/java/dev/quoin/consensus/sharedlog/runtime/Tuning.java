@@ -6,9 +6,8 @@ import dev.quoin.api.host.Knobs;
  * This module's optimizations. A value of 0 or false disables an optimization. The benchmarks in benchmarks/bench
  * shared-log measure the effect of each one.
  *
- * @param ownRecords whether a member applies its own record as soon as the log acknowledges it. The record must
- *     directly follow the last known record. This lowers the latency for a single client. The record is verified later,
- *     when it is read back
+ * @param ownRecords whether a member applies the records that an append returns, before it has read them from the log.
+ *     This saves a round trip for most requests
  */
 record Tuning(boolean ownRecords) {
     static Tuning of(Knobs knobs) {
