@@ -1,5 +1,6 @@
 package dev.quoin.tests.torture.fault;
 
+import dev.quoin.tests.torture.cluster.Incarnation;
 import dev.quoin.tests.torture.cluster.Member;
 import dev.quoin.tests.torture.machine.Network;
 import dev.quoin.tests.torture.service.Administrator;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The operations of a database administrator that keep the log complete. The cluster must recover by itself. */
 final class AdministratorFaults {
     private static final int MAX_PAUSE_MILLIS = 3000;
+    private static final int MAX_LAG_MILLIS = 15_000;
 
     /** A proxy stays until it has failed this often, because only a few points of the protocol follow a commit. */
     private static final int PROXY_FAILURES = 100;
@@ -47,6 +49,10 @@ final class AdministratorFaults {
     }
 
     private static Administrator beginReplacement(Round round) {
+        if (!round.impaired.isEmpty()) {
+            // The victim of the first fault may then need records that the copy no longer has.
+            round.sleepUpTo(MAX_LAG_MILLIS);
+        }
         round.impaired.addAll(round.cluster.members());
         round.cluster.members().forEach(Member::expectReplacedLog);
         return database(round).administrator();
@@ -86,8 +92,9 @@ final class AdministratorFaults {
         return () -> network.release(old);
     }
 
-    /** Lets a {@link FailingProxy} take over the primary's address. */
-    static Runnable failProxy(Round round, Member unused) {
+    /** Lets a {@link FailingProxy} take over the primary's address. Without another fault, a member also restarts. */
+    static Runnable failProxy(Round round, Member victim) {
+        boolean restarts = round.impaired.isEmpty();
         round.impaired.addAll(round.cluster.members());
         ManualPostgres database = database(round);
         DatabaseMachine primary = database.primary();
@@ -103,6 +110,15 @@ final class AdministratorFaults {
                     round.journal.history("proxy: " + failure);
                     round.journal.count("proxy: " + failure, 1);
                 });
+        if (restarts) {
+            round.journal.event("  " + victim + " restarts behind the proxy");
+            victim.terminate();
+            victim.start();
+            round.monitor.require(
+                    () -> victim.tryRead("health", Incarnation.TIMEOUT).isPresent(),
+                    1,
+                    () -> victim + " does not start behind a failing proxy");
+        }
         long deadline = round.journal.now() + MAX_PROXY_TIME.toNanos();
         return () -> {
             while (failures.get() < PROXY_FAILURES && round.journal.now() < deadline) {
