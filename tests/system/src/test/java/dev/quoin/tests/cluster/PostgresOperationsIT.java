@@ -12,6 +12,7 @@ import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.StoppedProcess;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
 import java.io.IOException;
@@ -38,6 +39,7 @@ class PostgresOperationsIT {
 
     private PostgresServer database;
     private Members members;
+    private String logDatabase = "postgres";
 
     @BeforeEach
     void configure() throws IOException {
@@ -88,24 +90,65 @@ class PostgresOperationsIT {
         requireKeys("before");
     }
 
-    /** The members see the same after {@code pg_upgrade}. The test restarts them, as a service manager would. */
     @Test
     void clusterServesAgainAfterItsDatabaseIsReplacedByACopy() {
+        startInOwnDatabase();
+        replaceDatabaseWithCopy();
+        members.all().forEach(PostgresOperationsIT::restartAfterExit);
+        requireCompletedMove();
+    }
+
+    @Test
+    void stoppedMemberThatNeedsSnapshotFollowsToCopy() {
+        startInOwnDatabase();
+        Member behind = members.get(2);
+        behind.stop();
+        writeAndTrim(members.get(0), 500);
+        replaceDatabaseWithCopy();
+        members.others(behind).forEach(PostgresOperationsIT::restartAfterExit);
+        behind.launch();
+        requireCompletedMove();
+    }
+
+    @Test
+    void pausedMemberThatNeedsSnapshotFollowsToCopy() {
+        startInOwnDatabase();
+        Member behind = members.get(2);
+        try (var _ = StoppedProcess.of(behind.node())) {
+            Eventually.until("another member serves", members.get(0)::readsLinearizably);
+            writeAndTrim(members.get(0), 500);
+            replaceDatabaseWithCopy();
+        }
+        members.all().forEach(PostgresOperationsIT::restartAfterExit);
+        requireCompletedMove();
+    }
+
+    private void startInOwnDatabase() {
+        logDatabase = "quoin";
         database.sql("CREATE DATABASE quoin");
-        members.each(spec -> spec.flag("--postgres-url", url(database.endpoint(), "quoin")))
+        members.each(spec -> spec.flag("--postgres-url", url(database.endpoint(), logDatabase))
+                        .flag("--snapshot-catchup-entries", "100"))
                 .start();
         requireOneCluster("before");
+    }
+
+    /** The members see the same after {@code pg_upgrade}. */
+    private void replaceDatabaseWithCopy() {
         database.sql("ALTER DATABASE quoin ALLOW_CONNECTIONS false");
         database.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'quoin'");
         database.sql("ALTER DATABASE quoin RENAME TO original");
         database.sql("CREATE DATABASE quoin TEMPLATE original");
-        for (Member member : members.all()) {
-            Eventually.until(member + " exits", () -> !member.node().isAlive());
-            member.node().awaitEnd();
-            assertThat(member.timesLogged("the log's table was replaced by a copy"))
-                    .isPositive();
-            member.launch();
-        }
+    }
+
+    /** Restarts a member, as a service manager would. */
+    private static void restartAfterExit(Member member) {
+        Eventually.until(member + " exits", () -> !member.node().isAlive());
+        member.node().awaitEnd();
+        assertThat(member.timesLogged("the log's table was replaced by a copy")).isPositive();
+        member.launch();
+    }
+
+    private void requireCompletedMove() {
         members.all().forEach(Member::awaitReady);
         requireOneCluster("after");
         requireKeys("before");
@@ -268,8 +311,8 @@ class PostgresOperationsIT {
     }
 
     private long position(String aggregate) {
-        return Long.parseLong(
-                database.sql("SELECT " + aggregate + "(position) FROM " + TABLE).strip());
+        return Long.parseLong(database.sql(logDatabase, "SELECT " + aggregate + "(position) FROM " + TABLE)
+                .strip());
     }
 
     private void copyTable() {

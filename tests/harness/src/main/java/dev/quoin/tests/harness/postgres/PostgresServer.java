@@ -108,7 +108,12 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Runs SQL as the superuser, and returns one line for each row. */
     public String sql(String sql) {
-        return directory.programs().sql(connection("psql") + " dbname=postgres", sql);
+        return sql("postgres", sql);
+    }
+
+    /** Runs SQL as the superuser in the given database, and returns one line for each row. */
+    public String sql(String database, String sql) {
+        return directory.programs().sql(connection("psql") + " dbname=" + database, sql);
     }
 
     /** Changes a setting that needs no restart. */
