@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ final class Appender {
               WHERE tail.position >= ? AND %2$s AND (SELECT hold FROM anchors) AND %4$s = ?
               RETURNING tableoid, position)
             SELECT (SELECT position FROM tail), (SELECT count(*) FROM added), (SELECT hold FROM anchors), %4$s,
-              set_config('quoin.append', ?, false),
+              set_config('quoin.append', ?, false), %5$s,
               set_config('quoin.end', (SELECT concat_ws(' ', max(tableoid), max(position)) FROM added), false);
             COMMIT;
             """;
@@ -65,6 +66,8 @@ final class Appender {
     /** The query for the last batch whose insert has committed. It also ends a failed transaction. */
     private static final String LAST_COMMITTED = "ROLLBACK; SELECT current_setting('quoin.append', true)";
 
+    private static final long SEPARATE_NANOS = Duration.ofMinutes(1).toNanos();
+
     /** The number of results to skip before that of the insert. */
     private static final int RESULTS_BEFORE = 2;
 
@@ -77,9 +80,13 @@ final class Appender {
     private final LogIdentity identity;
     private final Durability durability;
     private final String sql;
+    private final String sqlWithoutAnnouncement;
     private final String announce;
     private final ArrayDeque<Append> waiting = new ArrayDeque<>();
     private long batches;
+
+    /** The time until which announcements are sent separately, so that their failure does not fail the appends. */
+    private long separateUntil = System.nanoTime();
 
     Appender(
             Database database,
@@ -95,9 +102,12 @@ final class Appender {
         this.identity = identity;
         this.durability = durability;
         String notify = ANNOUNCE.formatted(table.name(), tuning.announce() ? END : "''");
-        this.sql = INSERT.formatted(table.name(), durability.condition(), table.lock(), table.oid())
-                + durability.confirmation(END + " <> ''", notify)
-                + ";" + Gap.query(table, END);
+        String insert = INSERT.formatted(
+                table.name(), durability.condition(), table.lock(), table.oid(), Durability.UNCONFIRMED);
+        String hasRows = END + " <> ''";
+        String gap = ";" + Gap.query(table, END);
+        this.sql = insert + durability.confirmation(hasRows, notify) + gap;
+        this.sqlWithoutAnnouncement = insert + durability.confirmation(hasRows, "false") + gap;
         this.announce = "SELECT " + notify;
     }
 
@@ -172,7 +182,8 @@ final class Appender {
         byte[][] records =
                 group.stream().flatMap(append -> append.records().stream()).toArray(byte[][]::new);
         String batch = Long.toString(++batches);
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        boolean announces = System.nanoTime() - separateUntil >= 0;
+        try (PreparedStatement statement = connection.prepareStatement(announces ? sql : sqlWithoutAnnouncement)) {
             List<Append> anchored =
                     group.stream().filter(append -> append.anchor().length > 0).toList();
             statement.setObject(1, anchored.stream().mapToLong(Append::known).toArray());
@@ -197,8 +208,13 @@ final class Appender {
             statement.getMoreResults();
             return new Stored(after, isAnnounced, Gap.read(statement, after));
         } catch (SQLException e) {
-            throw link.failure(
-                    SqlStates.isRefusal(e) && isRolledBack(connection, batch) ? Reason.IO : Reason.TIMEOUT, e);
+            if (SqlStates.isRefusal(e) && isRolledBack(connection, batch)) {
+                throw link.failure(Reason.IO, e);
+            }
+            if (SqlStates.mayComeFromNotification(e)) {
+                separateUntil = System.nanoTime() + SEPARATE_NANOS;
+            }
+            throw link.failure(Reason.TIMEOUT, e);
         }
     }
 

@@ -23,6 +23,12 @@ final class Durability {
     static final String NO_WAIT = "set_config('synchronous_commit', 'off', true)";
 
     /**
+     * The SQL expression with which a transaction that adds rows discards the session's last confirmation. With the
+     * driver's simple query mode, statements still run after an error, and would otherwise take that one for a proof.
+     */
+    static final String UNCONFIRMED = "set_config('quoin.lsn', '0/0', false)";
+
+    /**
      * The SQL that waits until earlier commits are durable. A commit waits only if its transaction has written to the
      * WAL, so the SQL emits a logical message to create a WAL record. The wait also ends if an operator removes the
      * standbys from the settings, so the SQL checks the durability settings again after the commit. The position 0/0
@@ -87,7 +93,7 @@ final class Durability {
      * results.
      *
      * @param isNeeded an SQL condition; if it is false, nothing waits
-     * @param ifProven a true SQL expression that the server evaluates only if it can prove durability by itself
+     * @param ifProven an SQL condition that the server evaluates only if it can prove durability by itself
      */
     String confirmation(String isNeeded, String ifProven) {
         return oneCopy
@@ -170,7 +176,7 @@ final class Durability {
     /**
      * Checks the results of a {@link #confirmation}, whose first result must be the current one.
      *
-     * @return true if the server has proved durability by itself
+     * @return true if the server has proved durability by itself, and the condition for that case was true
      * @throws ClusterException with the given reason, if durability was not confirmed
      */
     boolean requireConfirmed(PreparedStatement statement, Reason unsure) throws SQLException {
@@ -182,6 +188,10 @@ final class Durability {
             if (!before || !after.next() || !after.getBoolean(1)) {
                 throw unfit(unsure);
             }
+            if (after.getBoolean(3)) {
+                // A warning may then concern the notification queue, and has the same code as a cancelled wait.
+                return true;
+            }
             // If the wait for a standby is cancelled, the commit still succeeds, and PostgreSQL only issues a warning.
             for (SQLWarning said = statement.getWarnings(); said != null; said = said.getNextWarning()) {
                 if (SqlStates.isCancelledWait(said)) {
@@ -191,7 +201,7 @@ final class Durability {
             if (!after.getBoolean(2)) {
                 throw database.failure(unsure, "it did not wait for a standby: none has confirmed the commit");
             }
-            return after.getBoolean(3);
+            return false;
         }
     }
 

@@ -46,7 +46,12 @@ class RoundTripTest {
     }
 
     private Client client(String endpoint, boolean oneCopy) {
+        return client(endpoint, oneCopy, "");
+    }
+
+    private Client client(String endpoint, boolean oneCopy, String parameters) {
         Map<String, String> config = new HashMap<>(Client.config(folder, endpoint));
+        config.merge("url", parameters, String::concat);
         config.putAll(Map.of("user", "plain", "one-copy", String.valueOf(oneCopy), "timeout", "10m"));
         return new Client(1, config);
     }
@@ -139,15 +144,69 @@ class RoundTripTest {
                 Client client = client(primary.endpoint(), true);
                 Sql sql = new Sql(primary)) {
             result(client.append(0, "a"));
-            String overloads = sql.value("SELECT string_agg(oid::regprocedure::text, ', ') FROM pg_proc"
-                    + " WHERE proname = '" + function + "'");
-            sql.run("REVOKE EXECUTE ON FUNCTION " + overloads + " FROM PUBLIC");
+            revoke(sql, function);
 
             assertThat(failure(client.append(1, "b")))
                     .hasMessageContaining("permission denied")
                     .returns(Reason.TIMEOUT, failure -> failure.reason());
             assertThat(sql.value("SELECT max(position) FROM quoin_log")).isEqualTo("2");
         }
+    }
+
+    @Test
+    void appendsContinueIfNotificationsFail() {
+        try (PostgresServer primary = primary("", "");
+                Client client = client(primary.endpoint(), true);
+                Sql sql = new Sql(primary)) {
+            revoke(sql, "pg_notify");
+            assertThat(failure(client.append(0, "a")).reason()).isEqualTo(Reason.TIMEOUT);
+            assertThat(result(client.append(1, "b"))).isEqualTo(2);
+            assertThat(result(client.append(2, "c"))).isEqualTo(3);
+        }
+    }
+
+    /** In the driver's simple query mode, the statements after an error still run. */
+    @Test
+    void announcesNothingAfterFailedConfirmation() {
+        try (PostgresServer primary = primary("a", MONITOR);
+                PostgresServer _ = primary.standby("a");
+                Client client = client(primary.endpoint(), false, "?preferQueryMode=simple");
+                Sql sql = new Sql(primary)) {
+            result(client.append(0, "a"));
+            result(client.append(1, "b"));
+            revoke(sql, "pg_logical_emit_message");
+            sql.run("LISTEN quoin_log");
+
+            assertThat(failure(client.append(2, "c")).reason()).isEqualTo(Reason.TIMEOUT);
+            assertThat(announced(sql)).doesNotEndWith(" 3");
+        }
+    }
+
+    /** A prepared statement keeps its plan while the table grows. */
+    @Test
+    void neverScansATableThatWasAnalyzedWhileSmall() {
+        String statistics = " FROM pg_stat_user_tables WHERE relname = 'quoin_log'";
+        try (PostgresServer primary = primary("", "");
+                Sql sql = new Sql(primary)) {
+            try (Client client = client(primary.endpoint(), true)) {
+                result(client.append(0, Collections.nCopies(30, "a").toArray(String[]::new)));
+                sql.run("ANALYZE quoin_log");
+                for (int known = 30; known < 60; known++) {
+                    result(client.appendAndRead(known - 1, "a", "a"));
+                    result(client.read(known));
+                }
+            }
+            // A session reports its statistics when it ends.
+            sql.awaitTrue("SELECT NOT EXISTS (SELECT FROM pg_stat_activity WHERE usename = 'plain')");
+            sql.awaitTrue("SELECT n_tup_ins = 61" + statistics);
+            assertThat(sql.value("SELECT seq_tup_read" + statistics)).isEqualTo("0");
+        }
+    }
+
+    private static void revoke(Sql sql, String function) {
+        String overloads = sql.value(
+                "SELECT string_agg(oid::regprocedure::text, ', ') FROM pg_proc WHERE proname = '" + function + "'");
+        sql.run("REVOKE EXECUTE ON FUNCTION " + overloads + " FROM PUBLIC");
     }
 
     /** A wait would turn the refusal into an unknown outcome. */

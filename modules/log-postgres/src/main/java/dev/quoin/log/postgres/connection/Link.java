@@ -18,10 +18,14 @@ public final class Link implements AutoCloseable {
     /**
      * The settings for each session. They include short TCP keepalive intervals, so that the server detects dead
      * clients quickly. A client that dies during a statement may hold the log's lock and block all other clients.
+     * Sequential scans are off, because a plan that was made for a new table would stay in use while it grows. That
+     * raises the estimates for catalog queries, which the server would then compile.
      */
     private static final String SESSION = """
             SET default_transaction_isolation = 'read committed';
             SET client_min_messages = warning;
+            SET enable_seqscan = off;
+            SET jit = off;
             SET lock_timeout = '%ds';
             SET tcp_keepalives_idle = 3;
             SET tcp_keepalives_interval = 1;

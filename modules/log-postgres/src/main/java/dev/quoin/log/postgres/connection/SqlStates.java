@@ -28,6 +28,11 @@ public final class SqlStates {
         return REFUSALS.contains(String.valueOf(failure.getSQLState()));
     }
 
+    /** Returns true for the errors of a notification: a missing privilege, a full queue and a lock timeout. */
+    public static boolean mayComeFromNotification(SQLException failure) {
+        return Set.of("42501", "54000", "55P03").contains(String.valueOf(failure.getSQLState()));
+    }
+
     /**
      * Returns true if a commit stopped waiting for its standbys. Checks the SQLSTATE, because the text is localized.
      */
