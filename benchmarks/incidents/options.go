@@ -25,6 +25,7 @@ type store struct {
 }
 
 type options struct {
+	postgres                            bool
 	stores                              []store
 	incidents                           []incident
 	clients                             []string
@@ -88,6 +89,7 @@ func (o *options) applicationsFlags(flags *flag.FlagSet) func() error {
 	selected := flags.String("incident", joinNames(defaults), "`list` of incidents, which may include "+postgresFailover)
 	names := flags.String("application", "go",
 		"`list` of "+joinNames(otherApplications)+", and go or some of "+joinNames(goApplications))
+	flags.BoolVar(&o.postgres, "postgres", false, "keep the members' log in PostgreSQL in every incident")
 	flags.IntVar(&o.rounds, "rounds", 1, "number of runs of each incident")
 	flags.IntVar(&o.seed, "seed", 1, "chooses the authentication of each run, unless --auth is set")
 	flags.IntVar(&o.jobs, "jobs", 1, "number of clusters that run at the same time")
@@ -190,9 +192,9 @@ func parseOptions(command string, arguments []string) (*options, error) {
 		if slices.ContainsFunc(o.stores, func(other store) bool { return other.Name == s.Name }) {
 			return nil, fmt.Errorf("two stores have the name %q", s.Name)
 		}
-		needsQuoin := slices.ContainsFunc(o.incidents, func(in incident) bool { return in.name == postgresFailover })
+		needsQuoin := o.postgres || slices.ContainsFunc(o.incidents, func(in incident) bool { return in.name == postgresFailover })
 		if needsQuoin && len(s.quoinPrograms) < len(s.Programs) {
-			return nil, fmt.Errorf("the store %s cannot run %s; use --compare quoin", s.Name, postgresFailover)
+			return nil, fmt.Errorf("the store %s cannot keep its log in PostgreSQL; use --compare quoin", s.Name)
 		}
 		o.stores = append(o.stores, s)
 	}

@@ -46,7 +46,7 @@ func postgresPrograms() (string, error) {
 		found = append(found, path)
 	}
 	if len(found) == 0 {
-		return "", errors.New(postgresFailover + " requires PostgreSQL's server programs")
+		return "", errors.New("a log in PostgreSQL requires its server programs")
 	}
 	path, err := filepath.EvalSymlinks(found[len(found)-1])
 	return filepath.Dir(path), err

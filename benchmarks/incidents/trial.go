@@ -85,7 +85,7 @@ func (t *trial) setUp(round int) (err error) {
 	unlock := sync.OnceFunc(setUpMutex.Unlock)
 	defer unlock()
 	c := t.cluster
-	if t.incident.name == postgresFailover {
+	if c.opts.postgres || t.incident.name == postgresFailover {
 		if c.database, err = startDatabase(c); err != nil {
 			return err
 		}
