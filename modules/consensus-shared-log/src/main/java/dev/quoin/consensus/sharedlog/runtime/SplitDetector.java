@@ -102,8 +102,8 @@ final class SplitDetector {
     }
 
     /**
-     * Returns true once this process has caught up, and has found a majority of the voters on its log. After an
-     * election timeout, it is enough to have compared the peers that have reported.
+     * Returns true once this process has caught up, and has found a majority of the voters on its log. After
+     * {@link #consultationNanos}, it is enough to have compared the peers that have reported.
      */
     boolean hasConsultedPeers() {
         return hasConsultedPeers;
@@ -168,7 +168,7 @@ final class SplitDetector {
         if (isCaughtUp && !hasConsultedPeers) {
             List<Long> agreeing = peersThat(peer -> peer.isCompared && !peer.differs && !peer.objects);
             hasConsultedPeers = Memberships.isMajority(members, id -> id == self || agreeing.contains(id))
-                    || (now - caughtUpAt >= options.electionNanos()
+                    || (now - caughtUpAt >= consultationNanos()
                             && peersThat(peer -> !peer.isCompared).isEmpty());
         }
         List<Long> witnesses = peersThat(peer -> peer.isWitness);
@@ -181,6 +181,16 @@ final class SplitDetector {
             obstacle = "the shared log lacks records that member " + names(witnesses)
                     + " has applied: stop any second primary; if the log has lost them, run quoin recover-log";
         }
+    }
+
+    /**
+     * Returns how long a starting member waits for missing reports. On a busy machine, connecting takes longer than an
+     * election timeout. A connected peer is running, and may object as soon as it has dialed this member too.
+     */
+    private long consultationNanos() {
+        boolean expectsReport =
+                others(feeder.progress()).anyMatch(id -> !peers.containsKey(id) && transport.activeNanos(id) >= 0);
+        return (expectsReport ? 2 : 1) * options.outageNanos();
     }
 
     private List<Long> peersThat(Predicate<Peer> condition) {

@@ -124,6 +124,38 @@ class LogLossTest {
         assertAllServe("a", "lost");
     }
 
+    /** A busy member needs seconds to connect, and its peers may dial it later than it dials them. */
+    @ParameterizedTest
+    @CsvSource({"2500,0", "0,5000", "2500,2500"})
+    void startingMemberWaitsForObjectionsOfSlowPeers(int disconnectedMillis, int silentMillis) {
+        startLedBy(third);
+        write(ahead, "a");
+        crash(third);
+        MemoryLog backup = log.content().copy();
+        write(ahead, "lost");
+        log.failOver(backup);
+        settle();
+
+        cluster.network().isolate(3, List.of(1L, 2L));
+        third.start();
+        proposeFor(third, disconnectedMillis);
+        cluster.network().mend();
+        cluster.network().setLoss(1);
+        proposeFor(third, silentMillis);
+        cluster.network().heal();
+        proposeFor(third, 5000);
+
+        assertThat(SimCluster.commandsOf(third)).containsExactly("a");
+        assertThat(third.node().trouble()).contains("lacks records that member 1");
+    }
+
+    private void proposeFor(SimMember member, int millis) {
+        for (int i = 0; i < millis; i += 10) {
+            cluster.propose(member, "second winner at " + simulation.now());
+            simulation.runFor(Duration.ofMillis(10));
+        }
+    }
+
     /** Peers whose connections hang on the old database report their positions, and do not object. */
     @ParameterizedTest
     @ValueSource(ints = {1, 100})
