@@ -52,8 +52,8 @@ public interface Host {
     void fatal(String reason, Throwable cause);
 
     /**
-     * Terminates the process as {@link #fatal} does, but first makes all applied entries durable in the member's store.
-     * Returns if it cannot make them durable. The default always returns.
+     * Terminates the process as {@link #fatal} does, but first syncs the member's store. That makes the entries durable
+     * that were applied before this call. Returns if the sync fails. The default always returns.
      *
      * <p>Blocks: until the store has been synced.
      */

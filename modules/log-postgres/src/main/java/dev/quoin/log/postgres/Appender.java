@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 
 /**
  * Batches queued appends, and inserts, confirms and announces each batch in one round trip. Not thread-safe.
@@ -218,9 +220,15 @@ final class Appender {
         }
     }
 
-    /** Returns true if the session shows that a batch failed before its insert committed, and not afterwards. */
+    /**
+     * Returns true if the session shows that a batch failed before its insert committed, and not afterwards. Only an
+     * open transaction guarantees that a pooler passes the query to the same session.
+     */
     private static boolean isRolledBack(Connection connection, String batch) {
         try (PreparedStatement statement = connection.prepareStatement(LAST_COMMITTED)) {
+            if (connection.unwrap(BaseConnection.class).getTransactionState() != TransactionState.FAILED) {
+                return false;
+            }
             statement.execute();
             statement.getMoreResults();
             try (ResultSet row = statement.getResultSet()) {

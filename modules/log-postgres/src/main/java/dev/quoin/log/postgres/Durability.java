@@ -44,23 +44,21 @@ final class Durability {
               CASE WHEN current_setting('quoin.lsn') <> '0/0' AND %1$s AND %3$s THEN %5$s ELSE false END""";
 
     /**
-     * The SQL condition that a standby has flushed the logical message from {@link #CONFIRM}. A successful commit does
-     * not prove this: after a synchronous standby is configured, commits do not wait for it until the checkpointer has
-     * seen the new setting. If the user lacks the role {@code pg_read_all_stats}, the columns are null, and the
-     * condition checks only that a standby is connected. The condition avoids the view {@code pg_stat_replication},
-     * which scans all sessions.
+     * The SQL condition that the required standbys have flushed the logical message from {@link #CONFIRM}. A successful
+     * commit does not prove this: its wait can be canceled, and after a synchronous standby is configured, commits do
+     * not wait for it until the checkpointer has seen the new setting. The condition avoids the view
+     * {@code pg_stat_replication}, which scans all sessions.
      */
-    private static final String REPLICATED = """
-            EXISTS (SELECT FROM pg_stat_get_wal_senders()
-              WHERE state IS NULL OR sync_priority > 0 AND flush_lsn >= current_setting('quoin.lsn')::pg_lsn)""";
-
-    /**
-     * The SQL condition that the commit would not have had to wait any longer, even if its wait was canceled. It is
-     * false if the user lacks the role {@code pg_read_all_stats}.
-     */
-    private static final String FULLY_REPLICATED = Standbys.REQUIRED + """
+    private static final String PROVEN = Standbys.REQUIRED + """
              <= (SELECT count(*) FROM pg_stat_get_wal_senders()
               WHERE sync_state IN ('sync', 'quorum') AND flush_lsn >= current_setting('quoin.lsn')::pg_lsn)""";
+
+    /**
+     * If the user lacks the role {@code pg_read_all_stats}, the standbys' columns are null. This condition then checks
+     * only that a standby is connected.
+     */
+    private static final String REPLICATED =
+            "(EXISTS (SELECT FROM pg_stat_get_wal_senders() WHERE state IS NULL) OR " + PROVEN + ")";
 
     private static final String HAS_NO_STANDBYS = "current_setting('synchronous_standby_names') = ''";
 
@@ -98,7 +96,7 @@ final class Durability {
     String confirmation(String isNeeded, String ifProven) {
         return oneCopy
                 ? CONFIRM.formatted(condition, "true", HAS_NO_STANDBYS, isNeeded, ifProven)
-                : CONFIRM.formatted(condition, REPLICATED, FULLY_REPLICATED, isNeeded, ifProven);
+                : CONFIRM.formatted(condition, REPLICATED, PROVEN, isNeeded, ifProven);
     }
 
     /**
@@ -199,7 +197,7 @@ final class Durability {
                 }
             }
             if (!after.getBoolean(2)) {
-                throw database.failure(unsure, "it did not wait for a standby: none has confirmed the commit");
+                throw database.failure(unsure, "it did not wait for a standby: too few have confirmed the commit");
             }
             return false;
         }

@@ -188,6 +188,32 @@ class DurabilityTest {
         }
     }
 
+    /** Until the checkpointer has seen the setting, a commit waits for no standby, although one may have the record. */
+    @Test
+    void doesNotAcknowledgeAppendThatTooFewStandbysHave() {
+        try (PostgresServer primary = primary(Map.of());
+                PostgresServer standby = primary.standby("a");
+                Sql sql = new Sql(primary)) {
+            // This function reports a position that the one standby has already flushed.
+            sql.run("""
+                    CREATE FUNCTION public.pg_logical_emit_message(boolean, text, text) RETURNS pg_lsn
+                    RETURN pg_lsn '0/1'""");
+            String checkpointer = sql.value("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'");
+            new Command(List.of("kill", "-STOP", checkpointer))
+                    .run("", Duration.ofSeconds(60))
+                    .expectSuccess();
+            nameStandbys(primary, sql, "ANY 2 (a, b)");
+            sql.awaitTrue("SELECT sync_priority > 0 AND flush_lsn IS NOT NULL FROM pg_stat_replication");
+            Map<String, String> config = twoCopies(primary, "10m");
+            config.merge("url", "?options=-c%20search_path=public,pg_catalog", String::concat);
+            try (Client client = new Client(1, config)) {
+                assertThat(failure(client.append(0, "a")))
+                        .hasMessageContaining("too few have confirmed")
+                        .returns(Reason.TIMEOUT, failure -> failure.reason());
+            }
+        }
+    }
+
     /** Such a user cannot see the positions of standbys. */
     @Test
     void acknowledgesAppendOfUserWithoutMonitoringRole() {
