@@ -2,6 +2,7 @@ package dev.quoin.log.postgres;
 
 import static dev.quoin.log.postgres.Client.failure;
 import static dev.quoin.log.postgres.Client.result;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,6 +12,12 @@ import dev.quoin.log.postgres.connection.WriteTimeout;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -84,6 +91,38 @@ class SessionsTest {
                 Sql sql = new Sql(server)) {
             sql.awaitTrue("SELECT NOT EXISTS (" + session(2) + ")");
             assertThat(result(client.append(0, "a"))).isEqualTo(1);
+        }
+    }
+
+    /** Pgpool-II responds in this way while it has lost its server. */
+    @Test
+    void opensWhileAProxyReportsAnInternalError() throws IOException {
+        byte[] fields = "SFATAL\0CXX000\0Munable to read data from DB node 0\0\0".getBytes(US_ASCII);
+        byte[] error = ByteBuffer.allocate(5 + fields.length)
+                .put((byte) 'E')
+                .putInt(4 + fields.length)
+                .put(fields)
+                .array();
+        try (ServerSocket proxy = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            Thread.startVirtualThread(() -> respondToAll(proxy, error));
+            Map<String, String> config = new HashMap<>(Client.config(folder, "127.0.0.1:" + proxy.getLocalPort()));
+            config.merge("url", "?sslmode=disable", String::concat);
+            try (Client client = new Client(7, config)) {
+                assertThat(failure(client.append(0, "a")))
+                        .hasMessageContaining("unable to read data")
+                        .returns(Reason.IO, failure -> failure.reason());
+            }
+        }
+    }
+
+    private static void respondToAll(ServerSocket listener, byte[] response) {
+        while (!listener.isClosed()) {
+            try (Socket client = listener.accept()) {
+                client.getOutputStream().write(response);
+                client.getInputStream().transferTo(OutputStream.nullOutputStream());
+            } catch (IOException e) {
+                // The client or the listener is closed.
+            }
         }
     }
 

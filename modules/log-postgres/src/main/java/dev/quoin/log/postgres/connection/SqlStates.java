@@ -67,8 +67,13 @@ public final class SqlStates {
         return String.valueOf(failure.getMessage()).lines().findFirst().orElse("no response");
     }
 
-    /** Returns true if a retry may succeed without a configuration change. */
+    /** Returns true if a retry may succeed without a configuration change. Pgpool-II reports a lost server as XX000. */
     public static boolean isTransient(SQLException failure) {
+        return isOutage(failure) || "XX000".equals(failure.getSQLState());
+    }
+
+    /** Returns true if the server is unreachable or lacks resources. */
+    static boolean isOutage(SQLException failure) {
         String state = failure.getSQLState();
         // Class 08 is a connection failure, class 53 a lack of connections, memory or disk space, and class 57 a server
         // shutdown or other intervention.

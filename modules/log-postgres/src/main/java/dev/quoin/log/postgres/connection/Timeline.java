@@ -26,7 +26,7 @@ public record Timeline(long system, long number) {
             row.next();
             return new Timeline(row.getLong(1), row.getLong(2));
         } catch (SQLException e) {
-            if (SqlStates.isTransient(e)) {
+            if (SqlStates.isOutage(e)) {
                 throw e;
             }
             // A managed service may withhold these functions.
