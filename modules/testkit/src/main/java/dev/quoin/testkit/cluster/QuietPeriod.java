@@ -20,11 +20,15 @@ final class QuietPeriod {
     /** The time for an idle member to deliver events. It is short, because a lease may end and cause a write. */
     private static final Duration DELIVERY = Duration.ofMillis(100);
 
+    /** Outlasts the request's timeout. A member that has crashed never responds. */
+    private static final int MAX_ALARM_WAITS = 100;
+
     private final World world;
     private final Roster roster;
     private final RandomGenerator random;
     private final List<WatchProbe> probes = new ArrayList<>();
     private Runnable resumeThreads = () -> {};
+    private boolean isRaisingAlarm;
 
     QuietPeriod(World world, Roster roster) {
         this.world = world;
@@ -76,16 +80,21 @@ final class QuietPeriod {
             new MemoryComparison(world).run(roster.votingMembers());
         }
         probes.forEach(WatchProbe::close);
+        // A member proposes a lost request again, and the alarm must not arrive after the run has disarmed all alarms.
+        for (int i = 0; i < MAX_ALARM_WAITS && isRaisingAlarm; i++) {
+            world.simulation.runFor(DELIVERY);
+        }
     }
 
     /** Lets the lagging member miss an alarm, which few runs would otherwise have at this point. */
     private void raiseAlarm() {
         ClusterMember leader = world.leader();
         if (leader != null && leader != world.lagging && random.nextBoolean()) {
+            isRaisingAlarm = true;
             leader.call(
                     EtcdMethods.MAINTENANCE_ALARM,
                     MaintenanceClient.raise(AlarmType.NOSPACE).build(),
-                    reply -> {});
+                    reply -> isRaisingAlarm = false);
             world.simulation.runFor(Duration.ofMillis(100));
         }
     }
