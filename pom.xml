@@ -101,20 +101,21 @@
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
 
     <!-- libraries -->
-    <grpc.version>1.85.1</grpc.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <grpc.version>1.86.0</grpc.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <!-- the version that OpenTelemetry's OkHttp needs; MapDB uses it too -->
     <kotlin.version>2.1.21</kotlin.version>
     <netty.version>4.2.21.Final</netty.version>
     <tcnative.version>2.0.86.Final</tcnative.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <mima.version>2.4.48</mima.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
     <lmdb-native.version>0.9.33-5</lmdb-native.version>
     <mapdb.version>3.1.0</mapdb.version>
     <mapdb-collections.version>10.4.0</mapdb-collections.version>
-    <mapdb-guava.version>33.6.0-jre</mapdb-guava.version>
+    <mapdb-elsa.version>3.0.0-M5</mapdb-elsa.version>
+    <mapdb-guava.version>33.8.0-jre</mapdb-guava.version>
     <failureaccess.version>1.0.3</failureaccess.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <!-- linux64 has the libraries for all Linux architectures. The profile "mac" selects those for macOS. -->
@@ -123,26 +124,26 @@
     <checker-qual.version>3.37.0</checker-qual.version>
     <kafka.version>4.4.0</kafka.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <spring-crypto.version>7.2.0</spring-crypto.version>
-    <jose-jwt.version>10.10</jose-jwt.version>
+    <spring-crypto.version>7.2.1</spring-crypto.version>
+    <jose-jwt.version>10.11.1</jose-jwt.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jctools.version>4.0.7</jctools.version>
     <zstd.version>1.6.0-1</zstd.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>4.5.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <prometheus.version>1.9.0</prometheus.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <gson.version>2.14.0</gson.version>
+    <gson.version>2.15.0</gson.version>
     <lit-html.version>3.3.1</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
     <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -528,6 +529,12 @@
       </dependency>
 
       <!-- general -->
+      <dependency>
+        <!-- gRPC would select the Android flavor -->
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${mapdb-guava.version}</version>
+      </dependency>
       <dependency>
         <!-- for bcrypt; needs no other part of Spring -->
         <groupId>org.springframework.security</groupId>
@@ -939,6 +946,28 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Some modules copy their libraries to target/lib. After an update, it would hold both versions. -->
+            <id>copied-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

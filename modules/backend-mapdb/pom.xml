@@ -65,7 +65,6 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>${mapdb-guava.version}</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -86,7 +85,7 @@
     <dependency>
       <groupId>org.mapdb</groupId>
       <artifactId>elsa</artifactId>
-      <version>3.0.0-M5</version>
+      <version>${mapdb-elsa.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
