@@ -1,6 +1,7 @@
 package dev.quoin.tools.check;
 
 import com.google.gson.Gson;
+import dev.quoin.tools.kit.KitLogging;
 import dev.quoin.tools.kit.KitRunner;
 import dev.quoin.tools.kit.ProjectKits;
 import dev.quoin.tools.kit.ServerLoader;
@@ -81,6 +82,10 @@ record Installation(Path server, Path plugins) {
     ProcessBuilder projectJvm(Plugin plugin, List<String> options, List<String> tests, Path work) throws IOException {
         Path home = home(plugin);
         List<String> classPath = new ArrayList<>();
+        // The kits' members need this version, even if the plugin bundles an older one.
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(jar -> jar.contains(File.separator + "slf4j-api-"))
+                .forEach(classPath::add);
         classPath.add(Files.isDirectory(home) ? home + "/*" : home.toString());
         classPath.addAll(tests);
         classPath.add(System.getProperty("java.class.path"));
@@ -116,7 +121,7 @@ record Installation(Path server, Path plugins) {
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+                "-Dslf4j.provider=" + KitLogging.class.getName(),
                 "-Dslf4j.internal.verbosity=WARN",
                 "-Djava.io.tmpdir=" + work,
                 LIBRARY_PATH + libraryPath(home)));

@@ -52,6 +52,9 @@ public final class KitRunner implements TestExecutionListener {
 
     @Override
     public void executionStarted(TestIdentifier test) {
+        if (test.isTest()) {
+            System.err.println("STARTED " + name(test));
+        }
         print(KitEvent.Type.STARTED, test, "");
     }
 

@@ -37,12 +37,14 @@ final class EngineCluster implements AutoCloseable {
     private final History history = new History();
     private final Map<Long, ObservedEngine> engines = new ConcurrentHashMap<>();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final FailureReport report;
     private final ConsensusProvider provider;
     private final String[] flags;
     private final QuoinCluster founders;
     private final HttpClient client;
 
-    EngineCluster(ConsensusProvider engine, List<String> engineFlags, int size) {
+    EngineCluster(ConsensusProvider engine, List<String> engineFlags, int size, FailureReport report) {
+        this.report = report;
         provider = ObservedEngine.observe(engine, history, engines);
         // A member compacts its log after it has synced its store. The strict check would delay membership changes.
         flags = Stream.concat(
@@ -69,6 +71,27 @@ final class EngineCluster implements AutoCloseable {
     /** Returns the member's current engine, or its last one if the member is stopped. */
     ObservedEngine engine(QuoinServer member) {
         return Objects.requireNonNull(engines.get(member.state().memberId()));
+    }
+
+    /** Injects a fault, records it for the failure report, and returns the member. Runs on the test's thread. */
+    QuoinServer inject(Fault fault, QuoinServer member) {
+        report.add(fault, member.name());
+        switch (fault) {
+            case KILL -> member.kill();
+            case STOP -> member.stop();
+            case START -> member.start();
+            case PARTITION -> member.cutOff();
+            case RECONNECT -> member.reconnect();
+            case STALL_STATE_MACHINE -> engine(member).stall();
+            case RESUME_STATE_MACHINE -> engine(member).resume();
+        }
+        return member;
+    }
+
+    /** Starts all members at once, because each may wait for a quorum. */
+    void startAll() {
+        report.add(Fault.START, "all members");
+        founders.start();
     }
 
     /** Adds a learner and starts it. The caller closes it. */

@@ -49,30 +49,30 @@ public abstract class RealTimeConformance {
     @Test
     @Rule("A read covers every write that any member has acknowledged (rules 9 and 10).")
     public void laggingMemberServesNoStaleRead() {
-        try (EngineCluster cluster = start(3)) {
+        run(3, cluster -> {
             for (QuoinServer reader : cluster.founders().members()) {
                 boolean leads = reader == cluster.founders().leader();
-                cluster.engine(reader).stall();
+                cluster.inject(Fault.STALL_STATE_MACHINE, reader);
                 writeBeside(cluster, reader, leads);
                 CompletableFuture<Boolean> reads = cluster.read(reader);
                 // These round trips give a wrong read the time to complete.
                 writeBeside(cluster, reader, leads);
                 writeBeside(cluster, reader, leads);
-                cluster.engine(reader).resume();
+                cluster.inject(Fault.RESUME_STATE_MACHINE, reader);
                 cluster.outcome(reads);
             }
             cluster.assertNothingLost();
-        }
+        });
     }
 
     @Test
     @Rule("A partitioned member completes no read and acknowledges no write (rules 6, 9 and 10).")
     public void partitionedLeaderServesNothing() {
         assumeTrue(usesPeerTransport(), "the kit cannot cut the engine's own connections");
-        try (EngineCluster cluster = start(3)) {
+        run(3, cluster -> {
             QuoinServer leader = cluster.founders().leader();
             cluster.write(leader);
-            leader.cutOff();
+            cluster.inject(Fault.PARTITION, leader);
             assertThat(cluster.engine(leader).node().isReadSafeNow())
                     .as("isReadSafeNow allowed a read without a quorum")
                     .isFalse();
@@ -85,46 +85,48 @@ public abstract class RealTimeConformance {
                     .isFalse();
             cluster.write(cluster.founders().leaderBeside(leader));
             CompletableFuture<Boolean> late = cluster.read(leader);
-            leader.reconnect();
+            cluster.inject(Fault.RECONNECT, leader);
             cluster.outcome(late);
             cluster.assertNothingLost();
-        }
+        });
     }
 
     @Test
     @Rule("Acknowledged writes survive the loss of the leader, and a restart of all members (rules 4, 5 and 15).")
     public void writesSurviveFailoverAndRestart() {
-        try (EngineCluster cluster = start(3)) {
+        run(3, cluster -> {
             cluster.founders().members().forEach(cluster::write);
-            cluster.others(cluster.founders().killLeader()).forEach(cluster::write);
-            cluster.founders().members().forEach(QuoinServer::kill);
-            cluster.founders().start();
+            QuoinServer leader = cluster.inject(Fault.KILL, cluster.founders().leader());
+            cluster.founders().leaderBeside(leader);
+            cluster.others(leader).forEach(cluster::write);
+            cluster.founders().members().forEach(member -> cluster.inject(Fault.KILL, member));
+            cluster.startAll();
             cluster.assertNothingLost();
-        }
+        });
     }
 
     @Test
     @Rule("A closed engine fails its calls, and releases its log for the next start (rules 5 and 13).")
     public void singleMemberStopsAndRestarts() {
-        try (EngineCluster cluster = start(1)) {
+        run(1, cluster -> {
             QuoinServer member = cluster.founders().leader();
             cluster.write(member);
-            member.stop();
+            cluster.inject(Fault.STOP, member);
             assertThat(cluster.outcome(cluster.read(member)))
                     .as("a read after close succeeded")
                     .isFalse();
-            cluster.write(member.start());
+            cluster.write(cluster.inject(Fault.START, member));
             cluster.assertNothingLost();
-        }
+        });
     }
 
     @Test
     @Rule("A member that needs discarded entries receives a snapshot, and can restart from it (rule 11).")
     public void memberCatchesUpFromSnapshot() {
-        try (EngineCluster cluster = start(3)) {
+        run(3, cluster -> {
             QuoinServer leader = cluster.founders().leader();
             QuoinServer late = cluster.others(leader).getFirst();
-            late.kill();
+            cluster.inject(Fault.KILL, late);
             cluster.write(leader);
             long missed = cluster.engine(leader).node().status().lastIndex();
             cluster.await(
@@ -136,21 +138,21 @@ public abstract class RealTimeConformance {
                                                     .status()
                                                     .firstIndex()
                                             > missed));
-            cluster.assertNothingLost(late.start());
+            cluster.assertNothingLost(cluster.inject(Fault.START, late));
             assertThat(cluster.engine(late).installedSnapshot())
                     .as("a snapshot was installed")
                     .isTrue();
-            late.kill();
-            cluster.write(late.start());
+            cluster.inject(Fault.KILL, late);
+            cluster.write(cluster.inject(Fault.START, late));
             cluster.assertNothingLost();
-        }
+        });
     }
 
     @Test
     @Rule("A member can be added before it starts, and the status shows each change (rule 17).")
     public void clusterGrowsAndShrinks() throws IOException {
         assumeTrue(offers(ConsensusCapability.MEMBER_CHANGES), "the engine declines MEMBER_CHANGES");
-        try (EngineCluster cluster = start(1)) {
+        run(1, cluster -> {
             QuoinServer first = cluster.founders().leader();
             ConsensusNode node = cluster.engine(first).node();
             cluster.write(first);
@@ -165,14 +167,14 @@ public abstract class RealTimeConformance {
             cluster.write(first);
             assertThat(node.status().membership().voters()).hasSize(1);
             cluster.assertNothingLost();
-        }
+        });
     }
 
     @Test
     @Rule("A transfer makes the chosen voter the leader (rule 18).")
     public void leadershipMovesOnRequest() {
         assumeTrue(offers(ConsensusCapability.LEADER_TRANSFER), "the engine declines LEADER_TRANSFER");
-        try (EngineCluster cluster = start(3)) {
+        run(3, cluster -> {
             QuoinServer next = cluster.others(cluster.founders().leader()).getFirst();
             cluster.write(next);
             cluster.call(
@@ -180,7 +182,7 @@ public abstract class RealTimeConformance {
             cluster.await("the new leader", () -> next.state().leads());
             cluster.write(next);
             cluster.assertNothingLost();
-        }
+        });
     }
 
     /** The system property {@code quoin.sim.first-seed} selects the faults. Their timing differs between runs. */
@@ -188,24 +190,24 @@ public abstract class RealTimeConformance {
     @Rule("Concurrent clients see no lost write and no stale read while members fail (rules 4, 5 and 9).")
     public void guaranteesHoldUnderRandomFaults() {
         SplittableRandom random = new SplittableRandom(Integer.getInteger("quoin.sim.first-seed", 0));
-        try (EngineCluster cluster = start(3)) {
+        run(3, cluster -> {
             try (Load _ = new Load(cluster)) {
                 for (int i = 0; i < RANDOM_FAULTS; i++) {
                     QuoinServer leader = cluster.founders().leader();
                     QuoinServer victim =
                             i % 2 == 0 ? leader : cluster.others(leader).get(random.nextInt(2));
                     switch (random.nextInt(usesPeerTransport() ? 3 : 2)) {
-                        case 0 -> victim.kill();
-                        case 1 -> victim.stop();
-                        default -> victim.cutOff();
+                        case 0 -> cluster.inject(Fault.KILL, victim);
+                        case 1 -> cluster.inject(Fault.STOP, victim);
+                        default -> cluster.inject(Fault.PARTITION, victim);
                     }
                     cluster.write(cluster.founders().leaderBeside(victim));
-                    victim.reconnect();
-                    cluster.write(victim.start());
+                    cluster.inject(Fault.RECONNECT, victim);
+                    cluster.write(cluster.inject(Fault.START, victim));
                 }
             }
             cluster.assertNothingLost();
-        }
+        });
     }
 
     /** Writes through another member. A stalled leader may stop all writes, and is resumed if it does. */
@@ -215,16 +217,36 @@ public abstract class RealTimeConformance {
             if (cluster.tryWrite(writer, STALLED_LEADER_TIMEOUT)) {
                 return;
             }
-            cluster.engine(stalled).resume();
+            cluster.inject(Fault.RESUME_STATE_MACHINE, stalled);
         }
         cluster.write(writer);
     }
 
-    private EngineCluster start(int size) {
+    private interface Scenario<E extends Exception> {
+        void run(EngineCluster cluster) throws E;
+    }
+
+    /** Runs a scenario on a new cluster. A failure is described before the cluster closes, while its threads exist. */
+    private <E extends Exception> void run(int size, Scenario<E> scenario) throws E {
+        FailureReport report = new FailureReport();
+        try (EngineCluster cluster = start(size, report)) {
+            try {
+                scenario.run(cluster);
+            } catch (Throwable failure) {
+                report.attachTo(failure, cluster.founders().states());
+                throw failure;
+            }
+        } catch (Throwable failure) {
+            report.attachTo(failure, List.of());
+            throw failure;
+        }
+    }
+
+    private EngineCluster start(int size, FailureReport report) {
         ConsensusProvider provider = provider();
         List<String> flags = new ArrayList<>(NodeLauncher.flags(provider, config()));
         flags.addAll(newClusterFlags());
-        return new EngineCluster(provider, flags, size);
+        return new EngineCluster(provider, flags, size, report);
     }
 
     private boolean offers(ConsensusCapability capability) {

@@ -31,7 +31,8 @@ final class JulLines extends Handler {
 
     @Override
     public void publish(LogRecord line) {
-        lines.add(line.getInstant() + " " + line.getLevel() + " " + formatter.formatMessage(line)
+        lines.add(line.getInstant() + " " + line.getLevel() + " ["
+                + Thread.currentThread().getName() + "] " + formatter.formatMessage(line)
                 + (line.getThrown() == null ? "" : ": " + line.getThrown()));
     }
 

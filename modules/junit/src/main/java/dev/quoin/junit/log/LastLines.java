@@ -2,6 +2,7 @@ package dev.quoin.junit.log;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /** A bounded buffer of the most recent lines that nodes have logged. This class is thread-safe. */
@@ -17,6 +18,7 @@ public final class LastLines {
     private static final LastLines ALL = new LastLines();
 
     private final Deque<String> lines = new ArrayDeque<>();
+    private long added;
 
     private LastLines() {}
 
@@ -55,6 +57,17 @@ public final class LastLines {
             lines.removeFirst();
         }
         lines.addLast(line);
+        added++;
+    }
+
+    /** Returns the number of lines that have ever been added. */
+    public synchronized long count() {
+        return added;
+    }
+
+    /** Returns the buffered lines that were added after {@link #count} returned the given number. */
+    public synchronized List<String> after(long count) {
+        return lines.stream().skip(Math.max(0, lines.size() - (added - count))).toList();
     }
 
     /** Returns the buffered lines, oldest first. */

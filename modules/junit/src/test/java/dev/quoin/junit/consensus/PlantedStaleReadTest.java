@@ -1,5 +1,6 @@
 package dev.quoin.junit.consensus;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,6 +48,21 @@ class PlantedStaleReadTest {
     void findsLeaderThatSkipsBarrierWithoutQuorum() {
         assertThatThrownBy(kit("isReadSafeNow")::partitionedLeaderServesNothing)
                 .hasMessageContaining("isReadSafeNow allowed a read without a quorum");
+    }
+
+    @Test
+    void failureListsFaultsMembersLogAndThreads() {
+        assertThatThrownBy(kit("isReadSafeNow")::partitionedLeaderServesNothing)
+                .satisfies(failure -> assertThat(failure.getSuppressed()[0].getMessage())
+                        .containsSubsequence(
+                                "Faults:",
+                                " PARTITION ",
+                                "Members:",
+                                "RUNNING",
+                                "Last log lines:",
+                                "the kit injects PARTITION",
+                                "Threads:",
+                                "partitionedLeaderServesNothing"));
     }
 
     private static RealTimeConformance kit(String faultyMethod) {
