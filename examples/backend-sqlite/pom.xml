@@ -26,6 +26,13 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- The member provides it too. Without this entry, a library could select an older version for the kits. -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- An adapter for engines that have transactions and snapshots. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-backend-support</artifactId>

@@ -31,6 +31,13 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <!-- The member provides it too. Without this entry, a library could select an older version for the kits. -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- The conformance kits and the embedded members that they start. -->
       <groupId>dev.quoin</groupId>
       <artifactId>quoin-junit</artifactId>

@@ -10,6 +10,7 @@ enum Example {
     AUTH_LDAP("com.example.ldap", "ldap"),
     TRANSPORT_REDIS("com.example.redis", "redis"),
     LOG_FILES("com.example.files", "files"),
+    CONSENSUS_SINGLE("com.example.single", "single"),
     ARCHIVE_FLAT("com.example.flat", "flat"),
     PAGE("com.example.page", "cluster-page");
 

@@ -13,18 +13,42 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Copies an example, renames its plugin and package, and points its build at the archive's Maven repository. */
+/**
+ * Copies an example, and renames its plugin and package. The build files name Quoin's artifacts only by their
+ * coordinates. The path of the archive's Maven repository goes into files that Git ignores.
+ */
 @Command(name = "new", description = "Creates a plugin project that builds and passes its conformance kit.")
 public final class NewCommand implements Callable<Integer> {
-    private static final String REPOSITORY = """
-              <repositories>
-                <repository>
-                  <!-- Quoin's artifacts, in the tools archive. -->
-                  <id>quoin-tools</id>
-                  <url>${quoin.repository}</url>
-                </repository>
-              </repositories>
+    private static final String MAVEN_PROFILE = """
 
+              <profiles>
+                <profile>
+                  <!-- Takes Quoin's artifacts from the repository of a tools archive, if .mvn/maven.config names one. -->
+                  <id>quoin-repository</id>
+                  <activation>
+                    <property>
+                      <name>quoin.repository</name>
+                    </property>
+                  </activation>
+                  <repositories>
+                    <repository>
+                      <id>quoin-tools</id>
+                      <url>${quoin.repository}</url>
+                    </repository>
+                  </repositories>
+                </profile>
+              </profiles>
+            </project>""";
+    private static final String GRADLE_REPOSITORY = """
+            // Takes Quoin's artifacts from the repository of a tools archive, if gradle.properties names one.
+                providers.gradleProperty("quoin.repository").orNull?.let { maven(it) }""";
+    private static final String IGNORED = """
+            /target/
+            /build/
+            /.gradle/
+            # These files name a directory on one machine.
+            /.mvn/maven.config
+            /gradle.properties
             """;
 
     private final Path tools;
@@ -78,7 +102,8 @@ public final class NewCommand implements Callable<Integer> {
             Files.createDirectories(Objects.requireNonNull(target.getParent()));
             Files.writeString(target, adaptBuild(file, rename(Files.readString(file), name), name));
         }
-        Files.writeString(directory.resolve(".gitignore"), "/target/\n/build/\n/.gradle/\n");
+        Files.writeString(directory.resolve(".gitignore"), IGNORED);
+        writeLocalSettings();
         out.printf(
                 "Created %s. To build it and run its kit, with JDK 25 as JAVA_HOME:%n%n  mvn -f %1$s package%n",
                 directory);
@@ -100,24 +125,30 @@ public final class NewCommand implements Callable<Integer> {
                         "$1" + name);
     }
 
+    private void writeLocalSettings() throws IOException {
+        // Maven would interpret these two characters.
+        String setting = "quoin.repository="
+                + tools.resolve("repository")
+                        .toUri()
+                        .toASCIIString()
+                        .replace("&", "%26")
+                        .replace("$", "%24")
+                + "\n";
+        Files.writeString(Files.createDirectory(directory.resolve(".mvn")).resolve("maven.config"), "-D" + setting);
+        if (Files.exists(directory.resolve("build.gradle.kts"))) {
+            Files.writeString(directory.resolve("gradle.properties"), setting);
+        }
+    }
+
     private String adaptBuild(Path file, String text, String name) {
-        // XML and Kotlin would interpret these two characters.
-        String repository = tools.resolve("repository")
-                .toUri()
-                .toASCIIString()
-                .replace("&", "%26")
-                .replace("$", "%24");
         return switch (String.valueOf(file.getFileName())) {
             case "pom.xml" ->
                 text.replaceFirst("<groupId>.*<", "<groupId>" + javaPackage + "<")
                         .replaceFirst("<artifactId>.*<", "<artifactId>" + name + "<")
-                        .replaceFirst(
-                                "<quoin.version>.*",
-                                "<quoin.version>" + version + "</quoin.version>\n    <quoin.repository>" + repository
-                                        + "</quoin.repository>")
-                        .replace("\n  <dependencies>", "\n" + REPOSITORY + "  <dependencies>");
+                        .replaceFirst("<quoin.version>.*<", "<quoin.version>" + version + "<")
+                        .replace("</project>", MAVEN_PROFILE);
             case "build.gradle.kts" ->
-                text.replace("mavenLocal", "maven(\"" + repository + "\")")
+                text.replaceFirst("mavenLocal.*", GRADLE_REPOSITORY)
                         .replaceFirst("val quoin = .*", "val quoin = \"" + version + "\"");
             default -> text;
         };

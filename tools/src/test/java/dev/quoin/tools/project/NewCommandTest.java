@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,12 +34,9 @@ class NewCommandTest {
         assertThat(project.resolve("pom.xml"))
                 .content()
                 .containsOnlyOnce("<repositories>")
-                .contains(
-                        "<groupId>org.acme<",
-                        "<artifactId>my-own<",
-                        "<quoin.version>1.2.3<",
-                        "<quoin.repository>file:/",
-                        "plugins/my-own<");
+                .contains("<groupId>org.acme<", "<artifactId>my-own<", "<quoin.version>1.2.3<", "plugins/my-own<")
+                .containsPattern("slf4j-api</artifactId>\\s*<version>.*\\s*<scope>provided<");
+        assertThat(project.resolve(".mvn/maven.config")).content().startsWith("-Dquoin.repository=file:/");
         assertThat(project.resolve("src/main/java/org/acme")).isNotEmptyDirectory();
         StringBuilder all = new StringBuilder();
         try (Stream<Path> files = Files.walk(project)) {
@@ -50,6 +48,22 @@ class NewCommandTest {
                 .containsOnlyOnce("return \"my-own\";")
                 .doesNotContain(
                         "com.example", "-SNAPSHOT", "mavenLocal", "--" + example.plugin, "plugins/" + example.plugin);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void namesLocalPathsOnlyInIgnoredFiles(Example example) throws IOException {
+        Path project = directory.resolve("shared");
+        assertThat(new CommandLine(command).execute(project.toString(), "--from=" + example))
+                .isZero();
+
+        List<String> ignored = Files.readAllLines(project.resolve(".gitignore"));
+        try (Stream<Path> files = Files.walk(project)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .filteredOn(file -> !ignored.contains("/" + project.relativize(file)))
+                    .contains(project.resolve("pom.xml"))
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("file:/"));
+        }
     }
 
     @ParameterizedTest
