@@ -63,6 +63,14 @@ public interface MemberFactory {
         return this;
     }
 
+    /**
+     * Returns true if a request can take effect seconds after it was sent although no fault is active, as on a shared
+     * log that delays appends. The simulator then waits for such requests before it compares the members.
+     */
+    default boolean delaysRequests() {
+        return false;
+    }
+
     /** Returns true if a member that cannot reach its peers loses its leader. */
     default boolean needsPeers() {
         return false;

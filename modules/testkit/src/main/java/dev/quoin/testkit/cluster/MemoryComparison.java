@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Compares the state that members derive from their stores and keep in memory. It must not depend on whether a member
@@ -34,6 +35,8 @@ final class MemoryComparison {
             "etcd_debugging_mvcc_keys_total",
             "etcd_debugging_auth_revision",
             "quoin_cluster_voters");
+
+    private static final Duration CATCH_UP = Duration.ofSeconds(15);
 
     private final World world;
     private final Liveness calls;
@@ -59,6 +62,15 @@ final class MemoryComparison {
 
     private void compare(ClusterMember one, ClusterMember other) {
         List<Object> before = version();
+        // A lease may have ended since the members agreed. A member that relays the calls would respond before it has
+        // applied that.
+        long last = world.checks.ledger.lastIndex();
+        world.simulation.runUntil(
+                one.name() + " and " + other.name() + " have applied index " + last,
+                () -> Stream.of(one, other)
+                        .allMatch(member ->
+                                !member.isRunning() || member.running().status().appliedIndex() >= last),
+                CATCH_UP);
         Map<String, String> first = describe(one);
         Map<String, String> second = describe(other);
         if (before.equals(version())) {

@@ -20,15 +20,14 @@ final class QuietPeriod {
     /** The time for an idle member to deliver events. It is short, because a lease may end and cause a write. */
     private static final Duration DELIVERY = Duration.ofMillis(100);
 
-    /** Outlasts the request's timeout. A member that has crashed never responds. */
-    private static final int MAX_ALARM_WAITS = 100;
+    /** Outlasts the timeout of a request, and the delay of an append that was sent just before it. */
+    private static final Duration LAST_REQUESTS = Duration.ofSeconds(12);
 
     private final World world;
     private final Roster roster;
     private final RandomGenerator random;
     private final List<WatchProbe> probes = new ArrayList<>();
     private Runnable resumeThreads = () -> {};
-    private boolean isRaisingAlarm;
 
     QuietPeriod(World world, Roster roster) {
         this.world = world;
@@ -64,6 +63,10 @@ final class QuietPeriod {
      */
     void end(BooleanSupplier agreement) {
         raiseAlarm();
+        if (world.factory.delaysRequests()) {
+            // The lagging member is still held back, so no write follows its recovery.
+            world.simulation.runFor(LAST_REQUESTS.multipliedBy(world.scenario.timeoutFactor()));
+        }
         probes.replaceAll(WatchProbe::resumed);
         world.simulation.runFor(Duration.ofMillis(20));
         world.fault("restores the links in a quiet period");
@@ -76,25 +79,23 @@ final class QuietPeriod {
         if (agreement.getAsBoolean()) {
             long revision = world.checks.ledger.store().revision();
             world.simulation.runFor(DELIVERY);
-            probes.forEach(probe -> probe.requireDelivered(revision));
+            // A member that was removed during its isolation may not have learned of that yet.
+            probes.stream()
+                    .filter(probe -> roster.members().contains(probe.member()))
+                    .forEach(probe -> probe.requireDelivered(revision));
             new MemoryComparison(world).run(roster.votingMembers());
         }
         probes.forEach(WatchProbe::close);
-        // A member proposes a lost request again, and the alarm must not arrive after the run has disarmed all alarms.
-        for (int i = 0; i < MAX_ALARM_WAITS && isRaisingAlarm; i++) {
-            world.simulation.runFor(DELIVERY);
-        }
     }
 
     /** Lets the lagging member miss an alarm, which few runs would otherwise have at this point. */
     private void raiseAlarm() {
         ClusterMember leader = world.leader();
         if (leader != null && leader != world.lagging && random.nextBoolean()) {
-            isRaisingAlarm = true;
             leader.call(
                     EtcdMethods.MAINTENANCE_ALARM,
                     MaintenanceClient.raise(AlarmType.NOSPACE).build(),
-                    reply -> isRaisingAlarm = false);
+                    reply -> {});
             world.simulation.runFor(Duration.ofMillis(100));
         }
     }

@@ -27,6 +27,8 @@ final class ShownRevisions {
             .map(cause -> "quoin_member_stalled{cause=\"" + cause + "\"}")
             .toList();
 
+    private static final String LOG_REACHED = "quoin_shared_log_reached";
+
     private final World world;
     private final Map<ClusterMember, Contact> contacts = new HashMap<>();
     private long unreachableUntil;
@@ -121,7 +123,7 @@ final class ShownRevisions {
     /** Returns a value that stays equal during a period, or null if the member does not follow a fit leader. */
     private @Nullable Object periodKey(ClusterMember member) {
         ClusterMember leader = world.leader();
-        if (leader == null || !member.isRunning() || isSick(leader)) {
+        if (leader == null || !member.isRunning() || isSick(leader) || hasLogTrouble(member)) {
             return null;
         }
         ConsensusStatus status = member.running().status();
@@ -136,6 +138,12 @@ final class ShownRevisions {
                 leader.storedMembership(),
                 world.root.headers(),
                 world.checks.ledger.store().auth().version());
+    }
+
+    /** Such a member relays nothing, because it may have refused its shared log. */
+    private static boolean hasLogTrouble(ClusterMember member) {
+        RecordingMeters meters = member.site().host().meters();
+        return meters.has(LOG_REACHED) && meters.value(LOG_REACHED) == 0;
     }
 
     private static boolean isSick(ClusterMember member) {

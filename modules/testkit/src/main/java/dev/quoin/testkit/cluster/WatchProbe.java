@@ -66,6 +66,10 @@ final class WatchProbe {
         return ended ? new WatchProbe(world, member, history.next()) : this;
     }
 
+    ClusterMember member() {
+        return member;
+    }
+
     void close() {
         if (stream != null) {
             stream.cancel();

@@ -163,6 +163,11 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     @Override
+    public boolean delaysRequests() {
+        return engine == Engine.SHARED_LOG;
+    }
+
+    @Override
     public boolean needsPeers() {
         return engine == Engine.RAFT;
     }
