@@ -115,6 +115,7 @@
     <mapdb.version>3.1.0</mapdb.version>
     <mapdb-collections.version>10.4.0</mapdb-collections.version>
     <mapdb-elsa.version>3.0.0-M5</mapdb-elsa.version>
+    <lz4.version>1.14.1</lz4.version>
     <mapdb-guava.version>33.8.0-jre</mapdb-guava.version>
     <failureaccess.version>1.0.3</failureaccess.version>
     <rocksdb.version>11.8.1</rocksdb.version>

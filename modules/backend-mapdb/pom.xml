@@ -78,9 +78,10 @@
       <version>${failureaccess.version}</version>
     </dependency>
     <dependency>
-      <groupId>net.jpountz.lz4</groupId>
-      <artifactId>lz4</artifactId>
-      <version>1.3.0</version>
+      <!-- The maintained fork of net.jpountz.lz4, which MapDB declares. -->
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+      <version>${lz4.version}</version>
     </dependency>
     <dependency>
       <groupId>org.mapdb</groupId>
