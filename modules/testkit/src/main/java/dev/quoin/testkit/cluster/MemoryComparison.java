@@ -58,6 +58,7 @@ final class MemoryComparison {
                 .build();
         voters.getFirst().call(EtcdMethods.KV_PUT, put, reply -> {});
         world.simulation.runFor(Duration.ofMillis(50L * world.scenario.timeoutFactor()));
+        world.awaitDelayedRequests();
     }
 
     private void compare(ClusterMember one, ClusterMember other) {

@@ -20,9 +20,6 @@ final class QuietPeriod {
     /** The time for an idle member to deliver events. It is short, because a lease may end and cause a write. */
     private static final Duration DELIVERY = Duration.ofMillis(100);
 
-    /** Outlasts the timeout of a request, and the delay of an append that was sent just before it. */
-    private static final Duration LAST_REQUESTS = Duration.ofSeconds(12);
-
     private final World world;
     private final Roster roster;
     private final RandomGenerator random;
@@ -63,10 +60,8 @@ final class QuietPeriod {
      */
     void end(BooleanSupplier agreement) {
         raiseAlarm();
-        if (world.factory.delaysRequests()) {
-            // The lagging member is still held back, so no write follows its recovery.
-            world.simulation.runFor(LAST_REQUESTS.multipliedBy(world.scenario.timeoutFactor()));
-        }
+        // The lagging member is still held back, so no write follows its recovery.
+        world.awaitDelayedRequests();
         probes.replaceAll(WatchProbe::resumed);
         world.simulation.runFor(Duration.ofMillis(20));
         world.fault("restores the links in a quiet period");

@@ -228,4 +228,11 @@ final class World {
     ClusterMember byId(long id) {
         return members.stream().filter(member -> member.id() == id).findFirst().orElse(null);
     }
+
+    /** Outlasts the timeout of a request, and the delay of an append that was sent just before that timeout. */
+    void awaitDelayedRequests() {
+        if (factory.delaysRequests()) {
+            simulation.runFor(Duration.ofSeconds(12L * scenario.timeoutFactor()));
+        }
+    }
 }
