@@ -124,7 +124,9 @@ final class NativeOptions {
                 .setMaxBackgroundJobs(config.backgroundJobs())
                 .setWriteBufferManager(natives.add(new WriteBufferManager(config.memtableTotalSize(), cache)))
                 .setBytesPerSync(1L << 20) // spreads a flush's write-back instead of leaving it all to the fsync
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                // RocksDB logs a write stall while it holds the mutex that every new view needs. On a hung disk, that
+                // warning would block all event loops.
+                .setInfoLogLevel(InfoLogLevel.ERROR_LEVEL)
                 .setMaxLogFileSize(INFO_LOG_LIMIT)
                 .setKeepLogFileNum(INFO_LOGS)
                 .setStatsDumpPeriodSec(0) // statistics are reported through the SPI
