@@ -108,7 +108,7 @@
     <kotlin.version>2.1.21</kotlin.version>
     <netty.version>4.2.21.Final</netty.version>
     <tcnative.version>2.0.86.Final</tcnative.version>
-    <protobuf.version>4.37.1</protobuf.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <mima.version>2.4.48</mima.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
     <lmdb-native.version>0.9.33-5</lmdb-native.version>

@@ -13,7 +13,7 @@ updates:
         patterns: ["com.google.errorprone:*", "com.uber.nullaway:*", "com.palantir.javaformat:*", "com.diffplug.spotless:*"]
       libraries:
         # A library that writes stored data gets a pull request of its own.
-        exclude-patterns: ["org.rocksdb:*", "org.lmdbjava:*", "org.mapdb:*", "at.yawk.lz4:*", "com.github.luben:*"]
+        exclude-patterns: ["org.rocksdb:*", "org.lmdbjava:*", "org.mapdb:*", "at.yawk.lz4:*", "com.github.luben:*", "com.google.protobuf:*"]
         update-types: [minor, patch]
     ignore:
       - dependency-name: "dev.quoin:*"

@@ -15,11 +15,6 @@
   <name>Quoin: protocol</name>
   <description>The etcd v3 messages, generated from our own .proto files.</description>
 
-  <properties>
-    <!-- protoc generates switches that fall through. -->
-    <quoin.lint>-Xlint:all,-classfile,-exports,-fallthrough,-missing-explicit-ctor,-options,-path,-processing,-requires-automatic,-requires-transitive-automatic,-serial,-try</quoin.lint>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>
