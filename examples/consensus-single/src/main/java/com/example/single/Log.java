@@ -63,7 +63,9 @@ final class Log implements AutoCloseable {
         close();
         writer = LogFile.create(disk, temporary(path), identity);
         long discarded = Math.min(upTo, lastIndex - 1);
+        long expected = lastIndex;
         firstIndex = 0;
+        lastIndex = 0;
         try (LogFile reader = LogFile.open(disk, path, identity)) {
             for (byte[] record; (record = reader.read()) != null; ) {
                 Batch batch = Batch.decode(record);
@@ -71,6 +73,9 @@ final class Log implements AutoCloseable {
                     writer.write(record);
                     include(batch);
                 }
+            }
+            if (lastIndex != expected) {
+                throw LogFile.corrupt(path, "has lost entry " + expected);
             }
             install(disk, writer, path);
         } catch (IOException | RuntimeException e) {
