@@ -74,7 +74,8 @@ public final class MemoryLog {
                 throw new ClusterException(Reason.IO, "the in-memory log no longer holds the record at " + known);
             }
             records.addAll(added);
-            long from = anchor.length > 0 && end() - known <= MAX_RETURNED ? known + 1 : end();
+            long last = added.isEmpty() ? end() + 1 : end();
+            long from = anchor.length > 0 && end() - known <= MAX_RETURNED ? known + 1 : last;
             end = new LogBatch(from, List.copyOf(records.subList((int) (from - first), records.size())));
             woken = new LinkedHashMap<>(waiting);
             waiting.clear();
