@@ -12,17 +12,24 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Reads or writes a file of checksummed records in sequence. The first record names the member and holds the cipher's
- * header. The others are encrypted if the disk requires it (rule 14).
+ * Reads or writes a file of checksummed records in sequence. The first record holds the file's synced length. The
+ * second names the member and holds the cipher's header. The others are encrypted if the disk requires it (rule 14).
  *
  * <p>A record is its length, a checksum of that length and its position, a checksum of its data, and the data.
+ *
+ * <p>A checksum alone cannot tell a torn write from damage to the last records, but the synced length can. A bad record
+ * below that length is damage. The bytes after it were never acknowledged, and are ignored.
  */
 final class LogFile implements AutoCloseable {
     private static final int PREFIX_BYTES = 3 * Integer.BYTES;
+    private static final int HEADER_POSITION = PREFIX_BYTES + Long.BYTES;
 
     private final Path path;
     private final DiskFile file;
-    private long position;
+    private long position = HEADER_POSITION;
+
+    /** The synced length of a file that is open for reading. */
+    private long end;
 
     /** The cipher, or null for a plaintext file. */
     private Seal seal;
@@ -65,6 +72,7 @@ final class LogFile implements AutoCloseable {
     }
 
     private void readHeader(Disk disk, MemberIdentity identity) throws IOException {
+        end = ByteBuffer.wrap(readAt(0)).getLong();
         byte[] header = read();
         if (header == null) {
             throw corrupt(path, "has no header");
@@ -85,23 +93,22 @@ final class LogFile implements AutoCloseable {
 
     void write(byte[] record) throws IOException {
         byte[] data = seal == null ? record : seal.seal(position, record);
-        ByteBuffer bytes = ByteBuffer.allocate(PREFIX_BYTES + data.length);
-        bytes.putInt(data.length).putInt(checksum(position, data.length)).putInt(checksum(data));
-        file.write(bytes.put(data).flip(), position);
-        position += bytes.capacity();
+        writeAt(position, data);
+        position += PREFIX_BYTES + data.length;
     }
 
-    /** Returns the next record, or null at the end. A crash can tear only the last record, which is ignored. */
+    private void writeAt(long start, byte[] data) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(PREFIX_BYTES + data.length);
+        bytes.putInt(data.length).putInt(checksum(start, data.length)).putInt(checksum(data));
+        file.write(bytes.put(data).flip(), start);
+    }
+
+    /** Returns the next record, or null at the synced length. */
     byte[] read() throws IOException {
-        byte[] data = dataAt(position);
-        if (data == null) {
-            for (long later = position + 1, size = file.size(); later < size; later++) {
-                if (dataAt(later) != null) {
-                    throw corrupt(path, "is damaged at byte " + position);
-                }
-            }
+        if (position == end) {
             return null;
         }
+        byte[] data = readAt(position);
         byte[] record = seal == null ? data : seal.open(position, data);
         if (record == null) {
             throw corrupt(path, "cannot be decrypted at byte " + position);
@@ -110,26 +117,30 @@ final class LogFile implements AutoCloseable {
         return record;
     }
 
-    /** Returns the data of the intact record that starts at a position, or null if there is none. */
-    private byte[] dataAt(long start) throws IOException {
+    /** Returns the data of a synced record, and refuses one that is incomplete or damaged. */
+    private byte[] readAt(long start) throws IOException {
         ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
-        if (file.read(prefix, start) < PREFIX_BYTES) {
-            return null;
+        int length = file.read(prefix, start) == PREFIX_BYTES ? prefix.flip().getInt() : 0;
+        if (length > 0 && prefix.getInt() == checksum(start, length)) {
+            byte[] data = new byte[length];
+            if (file.read(ByteBuffer.wrap(data), start + PREFIX_BYTES) == length && prefix.getInt() == checksum(data)) {
+                return data;
+            }
         }
-        int length = prefix.flip().getInt();
-        if (length <= 0 || prefix.getInt() != checksum(start, length) || start + PREFIX_BYTES + length > file.size()) {
-            return null;
-        }
-        byte[] data = new byte[length];
-        file.read(ByteBuffer.wrap(data), start + PREFIX_BYTES);
-        return prefix.getInt() == checksum(data) ? data : null;
+        throw corrupt(path, "is damaged at byte " + start + ", and may have lost acknowledged entries");
     }
 
     long position() {
         return position;
     }
 
+    /**
+     * Makes the records durable, and then their length. With only one sync, a power loss could keep the new length and
+     * tear the records. The length itself cannot be torn, because it lies within one sector.
+     */
     void sync() throws IOException {
+        file.sync();
+        writeAt(0, ByteBuffer.allocate(Long.BYTES).putLong(position).array());
         file.sync();
     }
 
