@@ -255,6 +255,28 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
+            <!-- After a library's version changes, these directories would hold the files of both versions. The markers
+                 would stop maven-dependency-plugin from unpacking the files again. -->
+            <id>staged-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>dependency-maven-plugin-markers/**</include>
+                    <include>native/**</include>
+                    <include>shared/**</include>
+                  </includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Remove old jars, which would duplicate the modules of their replacements. -->
             <id>tree-of-the-build-before</id>
             <phase>package</phase>
