@@ -353,12 +353,14 @@ final class LmdbStore implements BaseStore {
         // writing the checksums of committed pages.
         sums.grow(before.meta.lastPage() + pagesFor(bytes, before));
         Tree.forEach(pages, before.meta.free().root(), pages::value);
+        slots.beforeWrite();
         try (WriteTransaction txn = environment.write()) {
             writes.accept(txn);
             txn.commit();
         }
         publish(before.meta, pages.newestMeta());
         state = readState(pages.newestMeta());
+        slots.afterWrite();
     }
 
     /**

@@ -39,7 +39,8 @@ class FrozenVolumeIT {
     private long longestPauseNanos;
 
     static Stream<String> backends() {
-        return Stream.of(System.getProperty("quoin.frozen.backends", "rocksdb").split(","));
+        return Stream.of(
+                System.getProperty("quoin.frozen.backends", "rocksdb,lmdb").split(","));
     }
 
     @ParameterizedTest
@@ -68,11 +69,11 @@ class FrozenVolumeIT {
                     long leader = client.status().getLeader();
                     return leader != 0 && leader != frozenId;
                 });
-                // LMDB's readers write to its lock file, so reads and health checks also hang on a frozen volume.
-                if (!backend.equals("lmdb")) {
-                    assertThat(page(frozen, "/readyz")).contains(REASON);
-                    assertThat(page(frozen, "/livez")).contains("ok");
-                    assertThat(page(frozen, "/metrics")).contains("quoin_member_stalled{cause=\"log\"} 1");
+                assertThat(page(frozen, "/readyz")).contains(REASON);
+                assertThat(page(frozen, "/livez")).contains("ok");
+                assertThat(page(frozen, "/metrics")).contains("quoin_member_stalled{cause=\"log\"} 1");
+                try (MemberClient local = frozen.client()) {
+                    local.get("key", true);
                 }
                 Eventually.until("the reason is logged", () -> frozen.timesLogged(REASON) > 0);
             } finally {

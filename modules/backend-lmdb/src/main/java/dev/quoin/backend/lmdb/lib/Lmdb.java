@@ -31,8 +31,6 @@ public final class Lmdb {
     private final MethodHandle txnBegin;
     private final MethodHandle txnCommit;
     private final MethodHandle txnAbort;
-    private final MethodHandle txnReset;
-    private final MethodHandle txnRenew;
     private final MethodHandle dbiOpen;
     private final MethodHandle put;
     private final MethodHandle del;
@@ -51,8 +49,6 @@ public final class Lmdb {
         txnBegin = function(symbols, "mdb_txn_begin", JAVA_INT, ADDRESS, ADDRESS, JAVA_INT, ADDRESS);
         txnCommit = function(symbols, "mdb_txn_commit", JAVA_INT, ADDRESS);
         txnAbort = procedure(symbols, "mdb_txn_abort", ADDRESS);
-        txnReset = procedure(symbols, "mdb_txn_reset", ADDRESS);
-        txnRenew = function(symbols, "mdb_txn_renew", JAVA_INT, ADDRESS);
         dbiOpen = function(symbols, "mdb_dbi_open", JAVA_INT, ADDRESS, ADDRESS, JAVA_INT, ADDRESS);
         put = function(symbols, "mdb_put", JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, ADDRESS, JAVA_INT);
         del = function(symbols, "mdb_del", JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, ADDRESS);
@@ -137,22 +133,6 @@ public final class Lmdb {
     void txnAbort(MemorySegment txn) {
         try {
             txnAbort.invokeExact(txn);
-        } catch (Throwable e) {
-            throw impossible(e);
-        }
-    }
-
-    void txnReset(MemorySegment txn) {
-        try {
-            txnReset.invokeExact(txn);
-        } catch (Throwable e) {
-            throw impossible(e);
-        }
-    }
-
-    int txnRenew(MemorySegment txn) {
-        try {
-            return (int) txnRenew.invokeExact(txn);
         } catch (Throwable e) {
             throw impossible(e);
         }

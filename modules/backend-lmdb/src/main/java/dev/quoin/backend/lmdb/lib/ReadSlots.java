@@ -3,37 +3,44 @@ package dev.quoin.backend.lmdb.lib;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * A pool of LMDB read transactions, called slots. A slot's only purpose is to keep LMDB from reusing pages that an open
- * view still reads. Slots are pooled because renewing an existing read transaction is cheap. Thread-safe.
+ * Keeps LMDB from reusing pages that an open view still reads. The views of one state share a slot, which stands for
+ * one LMDB read transaction. Only the thread that commits begins and ends those transactions, because both steps write
+ * to LMDB's mapped lock file, and block while the disk hangs. Any thread may take and give slots.
  */
 public final class ReadSlots implements AutoCloseable {
     /**
-     * The number of slots reserved for the writer. The writer needs one slot, and may not yet have released its
-     * previous one.
+     * The number of read transactions beyond those of the readers. The latest state always has one. The writer needs
+     * one slot, and may not yet have released its previous one.
      */
     public static final int KEPT = 4;
 
     private final Environment environment;
     private final int max;
-    private final Deque<Slot> idle = new ArrayDeque<>();
+    /** The slots that have a read transaction. Only the committing thread uses this list. */
+    private final List<Slot> active = new ArrayList<>();
+
+    private Slot latest = new Slot();
     private int taken;
 
-    /** A read transaction that is active for as long as its view is open. */
-    public record Slot(MemorySegment txn) {}
+    /** The right to read the pages of one state, and of all later states. */
+    public static final class Slot {
+        private MemorySegment txn = MemorySegment.NULL;
+        private int views;
 
-    /**
-     * Creates a pool of {@code max} reader slots. The environment must allow {@code max} plus {@link #KEPT} readers.
-     */
+        private Slot() {}
+    }
+
+    /** Allows {@code max} views of readers. The environment must allow {@code max} plus {@link #KEPT} readers. */
     public ReadSlots(Environment environment, int max) {
         this.environment = environment;
         this.max = max;
     }
 
-    /** Takes a slot for a reader. Throws if only the writer's reserved slots are left. */
+    /** Takes a slot for a reader. Throws if the readers have the most views that they may have. */
     public synchronized Slot take() {
         if (taken >= max) {
             throw LmdbErrors.tooManyViews(environment.file());
@@ -42,33 +49,54 @@ public final class ReadSlots implements AutoCloseable {
     }
 
     public synchronized Slot takeForWriter() {
-        Slot slot = open();
         taken++;
-        return slot;
-    }
-
-    private Slot open() {
-        Slot slot = idle.poll();
-        if (slot != null) {
-            environment.check(environment.lmdb().txnRenew(slot.txn));
-            return slot;
-        }
-        try (Arena scratch = Arena.ofConfined()) {
-            MemorySegment out = scratch.allocate(ValueLayout.ADDRESS);
-            environment.check(environment.lmdb().txnBegin(environment.handle(), Lmdb.READ_ONLY, out));
-            return new Slot(out.get(ValueLayout.ADDRESS, 0));
-        }
+        latest.views++;
+        return latest;
     }
 
     public synchronized void give(Slot slot) {
         taken--;
-        environment.lmdb().txnReset(slot.txn);
-        idle.push(slot);
+        slot.views--;
+    }
+
+    /** Protects the latest state, and releases the states without views. Must precede each write transaction. */
+    public void beforeWrite() {
+        List<Slot> unused;
+        Slot current;
+        synchronized (this) {
+            current = latest;
+            unused = active.stream()
+                    .filter(slot -> slot != current && slot.views == 0)
+                    .toList();
+        }
+        active.removeAll(unused);
+        unused.forEach(this::abort);
+        if (!active.contains(current)) {
+            current.txn = begin();
+            active.add(current);
+        }
+    }
+
+    /** Gives later views a new slot. They must already see the state that the last write transaction has committed. */
+    public synchronized void afterWrite() {
+        latest = new Slot();
+    }
+
+    private MemorySegment begin() {
+        try (Arena scratch = Arena.ofConfined()) {
+            MemorySegment out = scratch.allocate(ValueLayout.ADDRESS);
+            environment.check(environment.lmdb().txnBegin(environment.handle(), Lmdb.READ_ONLY, out));
+            return out.get(ValueLayout.ADDRESS, 0);
+        }
+    }
+
+    private void abort(Slot slot) {
+        environment.lmdb().txnAbort(slot.txn);
     }
 
     @Override
-    public synchronized void close() {
-        idle.forEach(slot -> environment.lmdb().txnAbort(slot.txn));
-        idle.clear();
+    public void close() {
+        active.forEach(this::abort);
+        active.clear();
     }
 }
