@@ -68,7 +68,7 @@ final class Dispatcher {
             memberships.leaveJointIfDue();
         }
         if (raft.isLeader() && raft.timers.takeHeartbeat()) {
-            replication.broadcastHeartbeat(replication.reads().context());
+            replication.onHeartbeatDue();
         }
     }
 

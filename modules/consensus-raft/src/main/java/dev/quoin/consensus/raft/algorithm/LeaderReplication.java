@@ -32,6 +32,9 @@ import java.util.List;
  * commit.
  */
 final class LeaderReplication {
+    /** A skipped heartbeat doubles the silence, which must stay within a fifth of the election timeout. */
+    private static final int MIN_HEARTBEATS_TO_SKIP = 10;
+
     private final RaftState raft;
     private final Reads reads;
     private final Conflicts conflicts;
@@ -405,6 +408,27 @@ final class LeaderReplication {
                 sendHeartbeat(progress.idAt(i), progress.at(i), readContext);
             }
         }
+    }
+
+    /** Sends the periodic heartbeat to each follower for which recent appends have not replaced it. */
+    void onHeartbeatDue() {
+        long readContext = reads.context();
+        boolean maySkip = raft.config.reduceMessages()
+                && readContext == 0
+                && raft.config.electionTick() / raft.config.heartbeatTick() >= MIN_HEARTBEATS_TO_SKIP;
+        ProgressMap progress = raft.tracker.progress();
+        for (int i = 0; i < progress.size(); i++) {
+            Progress follower = progress.at(i);
+            if (progress.idAt(i) != raft.id && !follower.skipsHeartbeat(maySkip && isUpToDate(follower))) {
+                sendHeartbeat(progress.idAt(i), follower, readContext);
+            }
+        }
+    }
+
+    private boolean isUpToDate(Progress follower) {
+        return follower.state() == ProgressState.REPLICATE
+                && follower.match() == raft.log.lastIndex()
+                && follower.wasCommitSent(raft.log.committed());
     }
 
     /**

@@ -35,8 +35,9 @@ import java.util.function.IntUnaryOperator;
  *     with asynchronous storage writes. A member could then lead the same term again after a crash, so use this only
  *     for comparisons with etcd's Raft
  * @param reduceMessages whether to send fewer messages. If so, followers do not acknowledge appends that carry only the
- *     commit index, a follower's read request counts as its confirmation of the leader, and the leader batches each
- *     round's updates per follower. Disable this only to compare messages with etcd's Raft
+ *     commit index, a follower's read request counts as its confirmation of the leader, acknowledged appends replace
+ *     heartbeats, and the leader batches each round's updates per follower. Disable this only to compare messages with
+ *     etcd's Raft
  * @param randomInt the source of randomness for election timeouts; returns a random number from 0 (inclusive) to its
  *     argument (exclusive)
  * @param tracer the destination of log lines

@@ -18,8 +18,9 @@ final class CommitDelay {
     private long gapStartNanos;
 
     CommitDelay(long delayNanos) {
-        // At this mean, 39% of independent writes arrive within the delay, which about pays for the others' timers.
-        thresholdNanos = 2 * delayNanos;
+        // At this mean, 18% of independent writes arrive within the delay. The others' commits then at least do not
+        // compete with the leader's responses.
+        thresholdNanos = 5 * delayNanos;
         meanGapNanos = thresholdNanos;
     }
 

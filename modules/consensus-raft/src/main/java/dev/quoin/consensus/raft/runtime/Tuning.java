@@ -8,8 +8,9 @@ import dev.quoin.api.host.Knobs;
  *
  * @param writeWindowBytes limits in-flight writes while clients are reading. Lowers read latency at the cost of write
  *     throughput
- * @param spareMessages omits responses to appends that carry only the commit index. In a three-member cluster, it also
- *     counts a follower's read request as a confirmation of the leader. Saves messages but adds cases to the algorithm
+ * @param spareMessages omits heartbeats between appends, and responses to appends that carry only the commit index. In
+ *     a three-member cluster, it also counts a follower's read request as a confirmation of the leader. Saves messages
+ *     but adds cases to the algorithm
  * @param commitDelayMicros how long the leader may delay a commit index so that it can be sent with the next entries.
  *     The leader delays the index only if no request waits for it, and if {@link CommitDelay} expects entries soon.
  *     Saves messages under load, but then delays watches on followers by up to this time

@@ -15,6 +15,7 @@ import dev.quoin.consensus.raft.algorithm.message.ReadIndexResponse;
 import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
 import dev.quoin.consensus.raft.algorithm.quorum.IdSet;
 import dev.quoin.consensus.raft.algorithm.support.Peer;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +108,64 @@ class SparedMessagesTest {
         leader.work();
         leader.takeSent();
         return leader;
+    }
+
+    @Test
+    void acknowledgedAppendsReplaceFourOfFiveHeartbeats() {
+        Peer leader = leader();
+        List<Integer> counts = new ArrayList<>();
+        for (int tick = 0; tick < 7; tick++) {
+            replicate(leader, 2, 3);
+            counts.add(heartbeatsOfTick(leader).size());
+        }
+        assertThat(counts).containsExactly(2, 0, 0, 0, 0, 2, 0);
+        assertThat(heartbeatsOfTick(leader)).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void followerWithUnacknowledgedEntriesGetsHeartbeat() {
+        Peer leader = leader();
+        heartbeatsOfTick(leader);
+        replicate(leader, 2, 3);
+        replicate(leader, 2);
+        assertThat(heartbeatsOfTick(leader)).containsExactly(3L);
+    }
+
+    @Test
+    void waitingReadGetsAllHeartbeats() {
+        Peer leader = leader();
+        heartbeatsOfTick(leader);
+        replicate(leader, 2, 3);
+        leader.node.readIndex(7);
+        assertThat(heartbeatsOfTick(leader)).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void shortElectionTimeoutGetsAllHeartbeats() {
+        Peer leader = Peer.oneOfThree(builder -> builder.reduceMessages(true).electionTick(9))
+                .lead(2);
+        heartbeatsOfTick(leader);
+        replicate(leader, 2, 3);
+        assertThat(heartbeatsOfTick(leader)).containsExactly(2L, 3L);
+    }
+
+    /** Commits a new entry with the acknowledgments of some followers, and sends the commit index. */
+    private static void replicate(Peer leader, long... followers) {
+        leader.node.propose("a".getBytes(UTF_8));
+        leader.work();
+        for (long follower : followers) {
+            leader.receive(AppendResponse.accepted(follower, 1, 2, leader.node.lastIndex()));
+        }
+        leader.node.flushCommit();
+    }
+
+    /** Returns the receivers of the next tick's heartbeats. */
+    private static List<Long> heartbeatsOfTick(Peer leader) {
+        leader.work();
+        leader.takeSent();
+        leader.node.tick();
+        leader.work();
+        return leader.sent(Heartbeat.class).stream().map(Heartbeat::to).toList();
     }
 
     @Test

@@ -32,7 +32,7 @@ class CommitDelayTest {
     void followersApplyWithoutDelayUnderLightLoad() {
         for (int i = 0; i < 50; i++) {
             assertThat(lagOfFollowers(write())).isLessThan(DELAY.dividedBy(2));
-            cluster.simulation().runFor(Duration.ofMillis(10));
+            cluster.simulation().runFor(Duration.ofMillis(20));
         }
     }
 
@@ -44,7 +44,7 @@ class CommitDelayTest {
     @Test
     void firstWriteAfterPauseIsNotDelayed() {
         burst();
-        cluster.simulation().runFor(Duration.ofMillis(50));
+        cluster.simulation().runFor(Duration.ofMillis(100));
 
         assertThat(lagOfFollowers(write())).isLessThan(DELAY.dividedBy(2));
     }

@@ -2,6 +2,9 @@ package dev.quoin.consensus.raft.algorithm.tracker;
 
 /** The leader's replication state for one member. It is meaningful only on the leader and is reset in each term. */
 public final class Progress {
+    /** Heartbeats also announce the leader's features, so a member gets at least every fifth one. */
+    private static final int MAX_SKIPPED_HEARTBEATS = 4;
+
     private final Inflights inflights;
     private ProgressState state = ProgressState.PROBE;
     private long match;
@@ -12,6 +15,8 @@ public final class Progress {
     private boolean recentActive;
     private boolean paused;
     private boolean learner;
+    private long matchAtLastHeartbeat;
+    private int skippedHeartbeats = MAX_SKIPPED_HEARTBEATS;
 
     /** Creates progress in the probe state with a match index of 0. */
     public Progress(long next, Inflights inflights, boolean learner) {
@@ -215,6 +220,19 @@ public final class Progress {
         regressSentCommit();
         paused = false;
         return true;
+    }
+
+    /**
+     * Records that a periodic heartbeat is due. Returns true if it can be skipped, because the member has acknowledged
+     * new entries since the last one was due.
+     *
+     * @param isUpToDate true if the heartbeat would only show that both members are alive
+     */
+    public boolean skipsHeartbeat(boolean isUpToDate) {
+        boolean skips = isUpToDate && match > matchAtLastHeartbeat && skippedHeartbeats < MAX_SKIPPED_HEARTBEATS;
+        matchAtLastHeartbeat = match;
+        skippedHeartbeats = skips ? skippedHeartbeats + 1 : 0;
+        return skips;
     }
 
     /** Pauses appends until the member responds. */
