@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Freezes the volume that holds the leader's data directory and log file. Meanwhile, a client reads and writes through
- * a follower. Only root can create the volume.
+ * a follower. The frozen member's memtables are small, so that its store stalls too. Only root can create the volume.
  *
  * <p>{@code -Dquoin.frozen.backends=rocksdb,lmdb,mapdb} runs the test on each backend.
  */
@@ -54,6 +54,7 @@ class FrozenVolumeIT {
             Path logFile = volume.directory().resolve("quoin.log");
             frozen.spec()
                     .flag("--data-dir", volume.directory().resolve("data").toString())
+                    .flag("--" + backend + "-memtable-size", "1MiB")
                     .flag("--log-outputs", "stderr," + logFile);
             makeLeader(members.start(), frozen);
             long frozenId = frozen.id();
@@ -62,7 +63,7 @@ class FrozenVolumeIT {
                 readAndWrite(client, 20);
                 longestPauseNanos = 0;
                 volume.freeze();
-                revision = readAndWrite(client, 200);
+                revision = readAndWrite(client, 400);
                 System.out.printf("%s: the longest pause took %d ms%n", backend, longestPauseNanos / 1_000_000);
 
                 Eventually.until("another leader", () -> {
