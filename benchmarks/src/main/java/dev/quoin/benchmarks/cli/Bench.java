@@ -48,6 +48,7 @@ import picocli.CommandLine.Spec;
             Profile.class,
             Render.class,
             Join.class,
+            PlotApplications.class,
             Diff.class,
             Delay.class
         },

@@ -7,7 +7,7 @@ final class Palette {
     /** The background color for the part of a plot where results are better than the baseline. */
     static final String BETTER = "#009e7318";
 
-    private static final String BASELINE = "#8a8f98";
+    static final String BASELINE = "#8a8f98";
     private static final List<String> OTHERS =
             List.of("#0072b2", "#e69f00", "#009e73", "#cc79a7", "#d55e00", "#56b4e9", "#b8a800");
 

@@ -40,7 +40,15 @@ class OutputOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"render,--html", "render,--markdown", "render,--json", "join,--html", "join,--markdown", "join,--svg"})
+    @CsvSource({
+        "render,--html",
+        "render,--markdown",
+        "render,--json",
+        "join,--html",
+        "join,--markdown",
+        "join,--svg",
+        "plot-applications,--svg"
+    })
     void refusesToOverwriteSavedRun(String command, String option) throws IOException {
         String run = Files.writeString(directory.resolve("run.json"), "{}").toString();
         StringWriter err = new StringWriter();
