@@ -18,9 +18,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that views keep their pages, and write to no file. */
+/** Tests that views keep their pages, and that a hung disk would not block them. */
 class LmdbReadersTest {
     private static final Table TABLE = new Table(0, "records");
     private static final byte[] KEY = {1};
@@ -57,6 +59,20 @@ class LmdbReadersTest {
             assertThat(view.getArray(TABLE, KEY)).isEqualTo(txn.getArray(TABLE, KEY));
             assertThat(directory.resolve("lock.mdb")).hasBinaryContent(before);
         }
+    }
+
+    /** Java code that blocks in a write to a mapping keeps the next garbage collection, and so all threads, waiting. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void onlyLibraryMapsFileForWriting() throws IOException {
+        overwrite();
+
+        String prefix = directory.toRealPath() + "/";
+        assertThat(Files.readAllLines(Path.of("/proc/self/maps")))
+                .filteredOn(mapping -> mapping.contains(prefix) && mapping.contains(" rw"))
+                .singleElement()
+                .asString()
+                .endsWith("lock.mdb");
     }
 
     @Test

@@ -4,7 +4,6 @@ import dev.quoin.backend.support.AlternatingMark;
 import dev.quoin.backend.support.AlternatingMark.Mark;
 import dev.quoin.backend.support.StorageErrors;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -14,13 +13,17 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The PAGE-SUMS file, which holds a CRC-32C for each page of the data file. The file also holds a stamp, which
  * identifies the transaction for which the checksums are valid. A stamp consists of the transaction's ID and the
  * checksum of the transaction's meta page. A new stamp is written only after the checksums are durable. Successive
  * stamps alternate between two slots.
+ *
+ * <p>The file is mapped only for reading. On a hung disk, a write to a mapping would block in Java code, and the next
+ * garbage collection would then stop all threads.
  */
 public final class PageChecksums implements AutoCloseable {
     public static final String NAME = "PAGE-SUMS";
@@ -32,6 +35,7 @@ public final class PageChecksums implements AutoCloseable {
     private static final int ARRAY = AlternatingMark.BYTES;
     private static final long STEP = 256 << 10;
     private static final int ZEROS = 64 << 10;
+    private static final int SUMS_PER_WRITE = 1024;
 
     private final Path file;
     private final FileChannel channel;
@@ -39,6 +43,11 @@ public final class PageChecksums implements AutoCloseable {
     private volatile MemorySegment map;
     private long txnId = -1;
     private int metaCrc;
+
+    /** The checksums that wait for {@link #flush}. */
+    private List<Sum> pending = new ArrayList<>();
+
+    private record Sum(long page, int value) {}
 
     private PageChecksums(Path file, FileChannel channel, MemorySegment map) {
         this.file = file;
@@ -93,8 +102,34 @@ public final class PageChecksums implements AutoCloseable {
         return at + Integer.BYTES <= now.byteSize() ? now.get(INT, at) : 0;
     }
 
+    /** Sets a page's checksum at the next {@link #flush}. */
     void set(long page, int sum) {
-        map.set(INT, ARRAY + page * Integer.BYTES, sum);
+        pending.add(new Sum(page, sum));
+    }
+
+    /** Writes the new checksums without a sync. Those of nearby pages share one write. */
+    void flush() {
+        List<Sum> sums = pending;
+        pending = new ArrayList<>();
+        sums.sort((a, b) -> Long.compare(a.page, b.page));
+        ByteBuffer run = ByteBuffer.allocate(SUMS_PER_WRITE * Integer.BYTES).order(INT.order());
+        for (int i = 0; i < sums.size(); ) {
+            long first = sums.get(i).page;
+            long at = ARRAY + first * Integer.BYTES;
+            int length = (int) Math.min(run.capacity(), map.byteSize() - at);
+            run.clear().put(map.asSlice(at, length).asByteBuffer());
+            for (; i < sums.size() && sums.get(i).page < first + SUMS_PER_WRITE; i++) {
+                int offset = (int) (sums.get(i).page - first) * Integer.BYTES;
+                run.putInt(offset, sums.get(i).value).position(offset + Integer.BYTES);
+            }
+            try {
+                for (run.flip(); run.hasRemaining(); ) {
+                    at += channel.write(run, at);
+                }
+            } catch (IOException e) {
+                throw StorageErrors.of(file, e);
+            }
+        }
     }
 
     /**
@@ -129,8 +164,7 @@ public final class PageChecksums implements AutoCloseable {
     }
 
     /**
-     * Writes zeros to allocate disk blocks. Without this, the blocks would be allocated by the first write through the
-     * mapping, and that write would cause a memory fault if the disk were full.
+     * Writes zeros to allocate disk blocks, so that a full disk cannot fail the checksums of a committed transaction.
      */
     private void fill(long from, long to) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect(ZEROS);
@@ -141,19 +175,14 @@ public final class PageChecksums implements AutoCloseable {
 
     /** Maps the file again. The old mapping is left to the garbage collector, because readers may still use it. */
     private void remap(long size) throws IOException {
-        map = channel.map(MapMode.READ_WRITE, 0, size, Arena.ofAuto());
+        map = channel.map(MapMode.READ_ONLY, 0, size, Arena.ofAuto());
     }
 
     /** Syncs the checksums, and then durably records that they are valid for the given transaction. */
     public void stamp(long txnId, int metaCrc) {
         try {
-            if (map.byteSize() > 0) {
-                map.force();
-            }
             channel.force(true);
             stamps.write(new Mark(txnId, (long) metaCrc << Integer.SIZE));
-        } catch (UncheckedIOException e) {
-            throw StorageErrors.of(file, Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
             throw StorageErrors.of(file, e);
         }

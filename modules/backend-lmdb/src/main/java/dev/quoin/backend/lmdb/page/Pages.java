@@ -115,6 +115,11 @@ public final class Pages {
         return page * SIZE;
     }
 
+    /** Stores the checksums that {@link #fresh} has recorded. Until then, {@link #at} may reject those pages. */
+    void flushSums() {
+        sums.flush();
+    }
+
     /** Computes the checksum of a page. Never returns 0, which means that no checksum is stored. */
     private int sum(long page) {
         CRC32C crc = new CRC32C();

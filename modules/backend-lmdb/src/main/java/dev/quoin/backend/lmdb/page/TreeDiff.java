@@ -56,6 +56,7 @@ public final class TreeDiff {
             newLevel = newBelow;
         }
         newLevel.forEachNotIn(oldRefs, this::bigValue);
+        pages.flushSums();
     }
 
     private void bigValue(long first) {
