@@ -76,6 +76,12 @@ class ArchiveIT {
                         "\"name\":\"s3\"");
     }
 
+    @Test
+    void passesCheckOfReleaseScript() throws Exception {
+        assertThat(Shell.run("../release/try-archive", Shell.built(".tar.gz").toString()))
+                .contains("kept a key across a restart");
+    }
+
     /** The archive contains the files that are needed to build a container image from the archive. */
     @Test
     void includesDeploymentFiles() throws Exception {

@@ -109,6 +109,32 @@ class ReleaseStepsTest {
                         "nothing was changed");
     }
 
+    @Test
+    void dryRunReportsThatNoMemberCanStartOnOtherArchitecture() throws Exception {
+        run(": >.mvn/jdk.pin && mkdir -p ../jdk/bin ../jdk/lib/server && : >../jdk/lib/server/libjvm.so");
+        String dryRun = "./release 1.0.0 --dry-run --image-base=oci:none --other-java=../jdk";
+        assertThatThrownBy(() -> run(dryRun)).hasMessageContaining("missing: an emulator");
+
+        // The dynamic linker prints this warning, and continues.
+        run(
+                "echo '[ -z \"$LD_PRELOAD\" ] || echo cannot be preloaded >&2' >../jdk/bin/java && chmod +x ../jdk/bin/java");
+        assertThatThrownBy(() -> run(dryRun)).hasMessageContaining("missing: libstdc++");
+
+        run("echo : >../jdk/bin/java");
+        assertThatThrownBy(() -> run(dryRun)).message().doesNotContain("missing: an emulator", "missing: libstdc++");
+    }
+
+    @Test
+    void refusesArchiveWhoseRuntimeIsMissingOrCannotStartMember() throws Exception {
+        run("mkdir -p ../q/bin ../q/runtime/bin && echo 'echo broken runtime; exit 1' >../q/bin/quoin");
+        String tryArchive =
+                "chmod -R +x ../q && tar -C .. -czf ../q.tgz q && distribution/release/try-archive ../q.tgz";
+        assertThatThrownBy(() -> run(tryArchive)).hasMessageContaining("the archive has no Java runtime");
+
+        run(": >../q/runtime/bin/java");
+        assertThatThrownBy(() -> run(tryArchive)).hasMessageContainingAll("broken runtime", "the member did not start");
+    }
+
     private String run(String script) throws Exception {
         return Shell.run(
                 "env",
