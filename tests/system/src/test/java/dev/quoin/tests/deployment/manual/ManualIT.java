@@ -26,6 +26,18 @@ class ManualIT {
     private static final List<String> MEMBERS = List.of("m1", "m2", "m3");
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
+    /** Signs the archives with a throwaway key, and then selects an empty keyring, as a new user has. */
+    private static final String SIGN_ARCHIVES = """
+            mkdir -m 700 signer user
+            export GNUPGHOME="$PWD/signer"
+            gpg --batch --passphrase '' --quick-generate-key test@example.com ed25519 sign
+            gpg --armor --export >KEYS
+            sha256sum quoin-*.tar.gz >SHA256SUMS
+            gpg --armor --detach-sign SHA256SUMS
+            gpgconf --kill all
+            export GNUPGHOME="$PWD/user"
+            echo no-autostart >user/gpg.conf""";
+
     @TempDir
     private Path directory;
 
@@ -124,6 +136,7 @@ class ManualIT {
                     "ln -s $(readlink -f /usr/lib/quoin) " + tree, "tar -czf " + tree + "-linux-x86_64.tar.gz " + tree);
             run(List.of(new Step("archives", 0, MEMBERS, pack, List.of())));
         }
+        run("m1", SIGN_ARCHIVES);
         run(Page.of("install").steps());
         run(Page.of("upgrade").steps());
         run(Page.of("backends").steps());
