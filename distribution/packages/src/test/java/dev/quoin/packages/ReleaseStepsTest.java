@@ -58,6 +58,8 @@ class ReleaseStepsTest {
                 .allMatch(line -> line.endsWith("9.8.7-rc1"));
         assertThat(run("git grep -h '<quoin.url>' -- '*pom.xml'").lines())
                 .allMatch(line -> line.contains(">https://example.com/quoin<"));
+        assertThat(run("grep -ho 'quoin-[0-9][0-9.]*' docs/kubernetes.md").lines())
+                .containsOnly("quoin-9.8.7");
 
         run("git commit -qam release && distribution/release/set-version 9.8.8-SNAPSHOT");
         assertThat(run("git grep -lF 9.8.7-rc1 -- '*.xml' '*.kts' || :")).isEmpty();
@@ -97,10 +99,11 @@ class ReleaseStepsTest {
     @Test
     void dryRunReportsAllMissingPrerequisitesTogether() throws Exception {
         run("git config --unset user.email && git config user.useConfigOnly true && : >.mvn/jdk.pin");
-        assertThatThrownBy(() -> run("./release 1.0-beta --dry-run --url=none --image-base=oci:none"))
+        assertThatThrownBy(() -> run("./release 1.0-beta --dry-run --url=none --image=q --image-base=oci:none"))
                 .hasMessageContainingAll(
                         "missing: a version",
                         "missing: the project's HTTPS address",
+                        "missing: the repository that users pull the image from",
                         "missing: a clean tree",
                         "missing: a Git identity",
                         "missing: a signing key",
