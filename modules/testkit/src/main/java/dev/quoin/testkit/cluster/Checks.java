@@ -54,6 +54,7 @@ final class Checks implements Violations {
     private boolean restored;
     private long snapshots;
     private long changes;
+    private long publications;
     private BiConsumer<MemberChange, Long> onChange = (change, index) -> {};
 
     Checks(Simulation simulation, Trace trace, List<Table> tables, boolean hasSmallQuota) {
@@ -143,6 +144,7 @@ final class Checks implements Violations {
                         || justifiedAlarms.contains(Map.entry(alarm.getAlarm(), alarm.getMemberID()))
                         || hasSmallQuota && alarm.getAlarm() == AlarmType.NOSPACE,
                 () -> "members raise an alarm: " + oneLine(request));
+        publications += request.hasClusterMemberAttrSet() ? 1 : 0;
         long lease = request.getLeaseRevoke().getID();
         revoking = ledger.store().leases().contains(lease) ? lease : 0;
         trace.add(
@@ -180,6 +182,11 @@ final class Checks implements Violations {
     /** Returns the number of membership changes that were accepted. */
     long changes() {
         return changes;
+    }
+
+    /** Returns the number of times that a member has published its name and URLs. */
+    long publications() {
+        return publications;
     }
 
     static String oneLine(Object message) {

@@ -49,7 +49,13 @@ final class MemoryComparison {
     /** Compares voters that have applied the whole log. */
     void run(List<ClusterMember> voters) {
         for (int i = 1; i < voters.size(); i++) {
-            compare(voters.get(i - 1), voters.get(i));
+            try {
+                compare(voters.get(i - 1), voters.get(i));
+            } catch (RetiredException e) {
+                // A removal that waited in a suspended thread has taken effect since the members agreed.
+                run(voters.stream().filter(voter -> !voter.isRetired()).toList());
+                return;
+            }
         }
         // The apply thread's own caches show only in how it treats a write, which the checks of the stores then see.
         PutRequest put = PutRequest.newBuilder()
@@ -88,7 +94,8 @@ final class MemoryComparison {
                 Set.copyOf(store.leases()),
                 List.copyOf(store.alarms()),
                 store.auth().version(),
-                world.checks.changes());
+                world.checks.changes(),
+                world.checks.publications());
     }
 
     void requireEqual(String problem, Map<String, String> first, Map<String, String> second) {
@@ -146,6 +153,19 @@ final class MemoryComparison {
     }
 
     private Reply call(ClusterMember member, EtcdMethods method) {
-        return calls.await(member, method, method.request());
+        return calls.await(member, method, () -> {
+            if (member.isRetired()) {
+                throw new RetiredException(member);
+            }
+            return method.request();
+        });
+    }
+
+    private static final class RetiredException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        RetiredException(ClusterMember member) {
+            super(member.name() + " was retired during a comparison");
+        }
     }
 }
