@@ -195,7 +195,12 @@ final class Services {
 
     /** Starts to check the member's condition. Call this after the consensus engine has started. */
     void start() {
-        health.start(relay.progress(), leaderStreams::check);
+        health.start(relay.progress(), condition -> {
+            leaderStreams.check(condition);
+            if (condition.staysStuck()) {
+                cluster.machine.timeOutBatch();
+            }
+        });
     }
 
     /** Returns a budget that holds at least one request of the maximum size. */

@@ -35,7 +35,6 @@ import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,7 +67,7 @@ public final class Applier implements StateMachine {
     private volatile long appliedBytes;
     private volatile boolean installing;
     private final Envelope envelope = new Envelope();
-    private final List<PendingResponse> pendingResponses = new ArrayList<>();
+    private final BatchResponses pendingResponses = new BatchResponses();
 
     /** The size of the responses in {@link #pendingResponses}. */
     private long pendingResponseBytes;
@@ -163,7 +162,7 @@ public final class Applier implements StateMachine {
                 txn.applied(entry.index());
             } while (next < entries.size() && !txn.isFull(pendingResponseBytes));
         } catch (RuntimeException | Error e) {
-            pendingResponses.clear();
+            pendingResponses.discard();
             store.rollback(txn);
             throw e;
         }
@@ -188,8 +187,7 @@ public final class Applier implements StateMachine {
     private void committed(List<RevisionEvents> revisions, long index) {
         listener.committed(revisions);
         listener.applied(index);
-        pendingResponses.forEach(reply -> reply.waiter.done(reply.outcome));
-        pendingResponses.clear();
+        pendingResponses.send();
         pendingResponseBytes = 0;
     }
 
@@ -213,6 +211,11 @@ public final class Applier implements StateMachine {
         return Optional.of(notes);
     }
 
+    /** Fails this member's requests in the batch that is being applied. They still take effect. Thread-safe. */
+    public void timeOutBatch() {
+        pendingResponses.timeOut();
+    }
+
     /** Returns the total size of the commands applied since startup. Thread-safe. */
     public long appliedBytes() {
         return appliedBytes;
@@ -232,6 +235,9 @@ public final class Applier implements StateMachine {
         }
         envelope.read(command);
         Waiter waiter = pending.take(envelope.id());
+        if (waiter != null) {
+            pendingResponses.begin(waiter);
+        }
         ResponseLimit limit = new ResponseLimit(responses, waiter != null);
         Outcome outcome = outcome(txn, entry.index(), limit);
         if (recorder.isOn()) {
@@ -248,7 +254,7 @@ public final class Applier implements StateMachine {
             Outcome sent = limit.omitsRecords() ? Outcome.responseTooLarge(txn.revision()) : outcome;
             byte[] response = sent.response();
             pendingResponseBytes += response == null ? 0 : response.length;
-            pendingResponses.add(new PendingResponse(waiter, sent));
+            pendingResponses.finish(sent);
         }
     }
 
@@ -384,6 +390,4 @@ public final class Applier implements StateMachine {
     public void appended(long index, byte[] command) {
         listener.appended(index, command);
     }
-
-    private record PendingResponse(Waiter waiter, Outcome outcome) {}
 }

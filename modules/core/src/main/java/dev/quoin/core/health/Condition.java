@@ -73,6 +73,11 @@ public record Condition(
         return isStopping || leader == Leader.LOST || state.compareTo(State.ISOLATED) >= 0;
     }
 
+    /** Returns true if the member has been stuck for longer than a short fault lasts. */
+    public boolean staysStuck() {
+        return is(State.STUCK) && hasLasted(CallTable.GRACE_TIMEOUTS);
+    }
+
     /** Returns true if the state has lasted for at least this many election timeouts. */
     boolean hasLasted(int timeouts) {
         return checks >= timeouts * CHECKS_PER_TIMEOUT;

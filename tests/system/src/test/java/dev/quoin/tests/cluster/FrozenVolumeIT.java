@@ -1,6 +1,7 @@
 package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MoveLeaderRequest;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,6 +87,31 @@ class FrozenVolumeIT {
             members.requireEqualHashes(revision);
             Eventually.until("it is ready again", () -> page(frozen, "/readyz").equals("ok\n"));
             assertThat(Files.readString(logFile)).contains(REASON);
+        }
+    }
+
+    /** Otherwise a client without a deadline would keep its lock, and renew its lease through another member. */
+    @Test
+    void writeWhoseCommitHangsTimesOut() throws IOException {
+        Optional<LoopVolume> mounted = LoopVolume.mount(directory.resolve("m0"), 1024);
+        Assumptions.assumeTrue(mounted.isPresent(), LoopVolume.NOT_ALLOWED);
+        try (LoopVolume volume = mounted.get();
+                Members members = Members.initialMembers(directory, 3).each(spec -> spec.flag("--backend", "lmdb"))) {
+            Member frozen = members.get(0);
+            frozen.spec()
+                    .flag("--data-dir", volume.directory().resolve("data").toString())
+                    .flag("--wal-dir", directory.resolve("wal").toString())
+                    .flag("--lmdb-memtable-size", "1MiB");
+            makeLeader(members.start(), members.get(1));
+            try (MemberClient client = frozen.client()) {
+                volume.freeze();
+
+                // This put fills the memtable, so its commit waits for a sync.
+                assertThatThrownBy(() -> client.put("key", "x".repeat(1 << 20)))
+                        .hasMessageContaining("etcdserver: request timed out");
+            } finally {
+                volume.thaw();
+            }
         }
     }
 
