@@ -103,7 +103,7 @@ public final class CallTable {
 
     /** Returns what a stuck member does by itself. */
     private static Action withoutRelay(Condition condition, CallType call, ClientType client) {
-        boolean staysStuck = condition.hasLasted(GRACE_TIMEOUTS);
+        boolean staysStuck = condition.staysStuck();
         return switch (call) {
             case LOCAL -> client.hasUnknownToken() ? FAIL : SERVE;
             case HEALTH_CHECK, ALARM_LIST -> FAIL;
@@ -116,9 +116,10 @@ public final class CallTable {
         };
     }
 
-    /** "no leader" ends a watch of the Go client, so an isolated member first lets it try the others. */
+    /** "no leader" ends a watch of the Go client, so a member first lets it try the others if they may have one. */
     private static Action withoutLeader(Condition condition, CallType call, ClientType client) {
-        if (!condition.is(State.ISOLATED) || !call.needsCluster()) {
+        boolean isAlone = condition.is(State.ISOLATED) || condition.is(State.STUCK) && condition.othersServe();
+        if (!isAlone || !call.needsCluster()) {
             return NO_LEADER;
         }
         boolean mayMove = call == CallType.WATCH && client.isPersistent()

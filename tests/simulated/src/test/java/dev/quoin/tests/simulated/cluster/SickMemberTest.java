@@ -329,6 +329,14 @@ class SickMemberTest {
         assertThat(watch.text()).isEqualTo(Referrals.STUCK);
         assertThat(hung.metric("quoin_member_condition{state=\"stuck\"}")).isOne();
         assertThat(hung.put("key", "").wasUnprocessed()).isTrue();
+        for (int i = 0; i < 50; i++) {
+            other.begin(EtcdMethods.KV_PUT, PUT, Map.of());
+            shared.run(Duration.ofMillis(200));
+        }
+        RecordedCall arrival =
+                hung.begin(EtcdMethods.WATCH, WATCH, Map.of("client-api-version", "3.7", "hasleader", "true"));
+        shared.runUntil("the refusal", arrival::isEnded);
+        assertThat(arrival.text()).isEqualTo(Referrals.STUCK);
         resume.run();
         shared.run(Duration.ofSeconds(5));
         assertThat(hung.put("key", "").isOk()).isTrue();
