@@ -30,9 +30,25 @@ final class TrimJars {
                 removeSignatures(entries.getPath("META-INF"));
                 if (jar.getFileName().toString().startsWith("bcprov-")) {
                     removeProviders(entries.getPath("META-INF"));
+                } else if (jar.getFileName().toString().startsWith("zstd-jni-")) {
+                    selectJni(entries.getPath("META-INF/versions"));
                 }
             }
             Files.setLastModifiedTime(jar, time);
+        }
+    }
+
+    /**
+     * Removes zstd's classes for Java 22 and later, which leaves those that use JNI. The newer classes link all their
+     * foreign functions during the first compression, and no AOT cache can hold the result.
+     */
+    private static void selectJni(Path versions) throws IOException {
+        if (Files.isDirectory(versions)) {
+            try (Stream<Path> files = Files.walk(versions)) {
+                for (Path file : files.toList().reversed()) {
+                    Files.delete(file);
+                }
+            }
         }
     }
 

@@ -67,6 +67,29 @@ class StartCacheIT {
                 .contains("shared objects file");
     }
 
+    /** No cache holds the code that links a foreign function, so the first large write would wait for it. */
+    @Test
+    @Tag("gate")
+    void compressionLinksNoForeignFunctions() throws Exception {
+        Path log = directory.resolve("node.log");
+        ProcessBuilder start = tree.command("--data-dir=" + directory.resolve("data"));
+        try (RunningNode node = RunningNode.start(loggingClasses(start, log))) {
+            Path value = Files.writeString(directory.resolve("value"), "compressible".repeat(100_000));
+            ProcessBuilder put = script(
+                            "quoinctl", "--endpoints=" + node.address(), "--command-timeout=60s", "put", "a")
+                    .redirectInput(value.toFile());
+            // A new log is compressed after its first 4 MiB.
+            for (int i = 0; i < 6; i++) {
+                assertThat(Outcome.of(put).output()).isEqualTo("OK\n");
+            }
+        }
+
+        assertThat(Files.readAllLines(log))
+                .filteredOn(line -> line.contains(" com.github.luben.zstd."))
+                .anyMatch(line -> line.contains(".ZstdCompressCtx "))
+                .noneMatch(line -> line.contains(".ZstdBinding"));
+    }
+
     @Test
     void tlsClassesComeFromAotCache() throws Exception {
         Path log = directory.resolve("node.log");
