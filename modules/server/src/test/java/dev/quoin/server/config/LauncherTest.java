@@ -166,6 +166,10 @@ class LauncherTest {
         write("lib/shipped-plugins", "");
         assertThat(javaOptions("QUOIN_MEMORY", "1GiB").contains("TieredStopAtLevel=1"))
                 .isEqualTo(disabled);
+        // A count of 2 would double the JVM's own choice, and a count of 1 is invalid if a plugin enables C2.
+        assertThat(javaOptions("QUOIN_MEMORY", "256MiB").contains("CICompilerCount=2"))
+                .isNotEqualTo(disabled);
+        assertThat(javaOptions("QUOIN_MEMORY", "256MiB")).doesNotContain("CICompilerCount=1");
         assertThat(javaOptions("QUOIN_MAKE_CACHE", "record")).containsOnlyOnce("TieredStopAtLevel");
         assertThat(javaOptions("JAVA_TOOL_OPTIONS", "-XX:-TieredCompilation")).doesNotContain("TieredStopAtLevel");
     }
