@@ -67,6 +67,23 @@ class ReleaseStepsTest {
     }
 
     @Test
+    void notesExplainVerificationAndLinkToTheTag() throws Exception {
+        Files.writeString(directory.resolve("sources/CHANGELOG.md"), """
+                ## 1.1.0
+                - [Backup](docs/backup.md#restore) and [etcd](https://etcd.io)
+                ## 1.0.0
+                - Earlier
+                """);
+
+        assertThat(run("distribution/release/notes 1.1.0 https://example.com/quoin gate site"))
+                .containsSubsequence(
+                        "have not passed for this release:** gate, site.",
+                        "gpg --verify SHA256SUMS.asc SHA256SUMS",
+                        "[Backup](https://example.com/quoin/blob/v1.1.0/docs/backup.md#restore) and [etcd](https://etcd.io)")
+                .doesNotContain("Earlier");
+    }
+
+    @Test
     void aResultCountsOnlyForItsCommitAndJdk() throws Exception {
         run(SHORT_TESTS);
         assertThat(run(RUN_TESTS + " a")).isEqualTo("ran a\n");
@@ -99,11 +116,13 @@ class ReleaseStepsTest {
     @Test
     void dryRunReportsAllMissingPrerequisitesTogether() throws Exception {
         run("git config --unset user.email && git config user.useConfigOnly true && : >.mvn/jdk.pin");
-        assertThatThrownBy(() -> run("./release 1.0-beta --dry-run --url=none --image=q --image-base=oci:none"))
+        assertThatThrownBy(() -> run("MAVEN_ARGS=-ntp ./release 1.0-beta --dry-run --url=none"
+                        + " --image=https://example.com/quoin --image-base=oci:none"))
                 .hasMessageContainingAll(
                         "missing: a version",
                         "missing: the project's HTTPS address",
                         "missing: the repository that users pull the image from",
+                        "missing: an environment without MAVEN_ARGS",
                         "missing: a clean tree",
                         "missing: a Git identity",
                         "missing: a signing key",
