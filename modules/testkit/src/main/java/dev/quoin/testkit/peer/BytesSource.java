@@ -2,12 +2,14 @@ package dev.quoin.testkit.peer;
 
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 
 /** A channel over bytes in memory. */
 final class BytesSource implements ReadableByteChannel {
     private final ByteBuffer content;
-    final AtomicBoolean closed = new AtomicBoolean();
+
+    /** A transport may close the source after it has reported the outcome. */
+    final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
     BytesSource(byte[] content) {
         this.content = ByteBuffer.wrap(content);
@@ -26,11 +28,11 @@ final class BytesSource implements ReadableByteChannel {
 
     @Override
     public boolean isOpen() {
-        return !closed.get();
+        return !closed.isDone();
     }
 
     @Override
     public void close() {
-        closed.set(true);
+        closed.complete(true);
     }
 }

@@ -32,7 +32,7 @@ public interface PeerSnapshotCases extends PeerCases {
         send(one, source).get(30, TimeUnit.SECONDS);
         assertThat(PeerHarness.next(two.told().snapshots, "the snapshot"))
                 .isEqualTo("head " + SNAPSHOT_BYTES + " " + Arrays.hashCode(content));
-        assertThat(source.closed).isTrue();
+        assertThat(source.closed).as("the source is closed").succeedsWithin(30, TimeUnit.SECONDS);
     }
 
     @Test
@@ -68,7 +68,7 @@ public interface PeerSnapshotCases extends PeerCases {
         BytesSource source = new BytesSource(new byte[SNAPSHOT_BYTES]);
         assertThatThrownBy(() -> send(one, source).get(30, TimeUnit.SECONDS)).hasMessageContaining("no room");
         assertThat(PeerHarness.next(two.told().snapshots, "the snapshot abort")).isEqualTo("head broken");
-        assertThat(source.closed).isTrue();
+        assertThat(source.closed).as("the source is closed").succeedsWithin(30, TimeUnit.SECONDS);
     }
 
     @Test
@@ -77,7 +77,7 @@ public interface PeerSnapshotCases extends PeerCases {
         BytesSource source = new BytesSource(new byte[1]);
         assertThatThrownBy(() -> send(one, source).get(30, TimeUnit.SECONDS))
                 .hasCauseInstanceOf(ClusterException.class);
-        assertThat(source.closed).isTrue();
+        assertThat(source.closed).as("the source is closed").succeedsWithin(30, TimeUnit.SECONDS);
     }
 
     private static CompletableFuture<Void> send(Running from, ReadableByteChannel source) {
