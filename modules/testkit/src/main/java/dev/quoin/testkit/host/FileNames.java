@@ -181,6 +181,10 @@ final class FileNames {
     void finishSyncs(long until) {
         settle(until);
         files().forEach(content -> content.settle(until));
+        // A crash can bring back a file that has been replaced or deleted.
+        Stream.concat(durable.values().stream(), unsynced.stream().flatMap(change -> Stream.ofNullable(change.node)))
+                .flatMap(node -> Stream.ofNullable(node.content))
+                .forEach(content -> content.settle(until));
     }
 
     void syncAll() {

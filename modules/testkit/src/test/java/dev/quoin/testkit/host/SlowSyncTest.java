@@ -85,6 +85,25 @@ class SlowSyncTest {
         }
     }
 
+    /** The killed task had run ahead, and had already replaced the first version. */
+    @Test
+    void replacedFileKeepsItsSyncedContentAfterKillAndCrash() throws IOException {
+        for (int seed = 0; seed < 50; seed++) {
+            SimHost host = SimHost.alone(seed);
+            host.disk().createDirectories(FILE.getParent());
+            host.disk().settle();
+            host.disk().setMaxSyncNanos(10_000_000);
+            host.startAgent("disk", 8, () -> {}).offer(() -> {
+                replace(host);
+                replace(host);
+            });
+            host.simulation().runFor(Duration.ZERO);
+            host.kill();
+            host.crash();
+            assertThat(host.disk().openForRead(FILE).size()).as("seed %d", seed).isEqualTo(3);
+        }
+    }
+
     private static long sizeAfterCrash(int seed, Duration later) throws IOException {
         SimHost host = SimHost.alone(seed);
         host.disk().createDirectories(FILE.getParent());
