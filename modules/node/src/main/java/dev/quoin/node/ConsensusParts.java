@@ -235,7 +235,8 @@ final class ConsensusParts {
         peers.whenRemoved(removal::happened);
         MembersRpc.respond(peers, storage.store, storage.headers.message(0));
         VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
-        storage.hashes.respond(peers, consensus::isDetached);
+        storage.hashes.respond(
+                peers, consensus::isDetached, () -> consensus.status().appliedIndex());
         settings = config.sharedSettings().isEmpty()
                 ? null
                 : new SettingsCheck(context, peers, sharedSettings(config, archive), config.repairUrls());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +67,9 @@ public final class HashKeeper implements AutoCloseable {
      *
      * @param isDetached true while this member does not follow the cluster's log. It then reports no hash, because an
      *     alarm would stop the writes of the members that do
+     * @param applied returns the engine's applied index
      */
-    public void respond(PeerHub peers, BooleanSupplier isDetached) {
+    public void respond(PeerHub peers, BooleanSupplier isDetached, LongSupplier applied) {
         for (String method : List.of(RPC_METHOD, SCAN_METHOD)) {
             peers.respond(method, (request, respond) -> {
                 HashPoint point = HashPoint.decode(request);
@@ -75,8 +77,11 @@ public final class HashKeeper implements AutoCloseable {
                     respond.failed(new ClusterException(
                             ClusterException.Reason.REJECTED, "this member does not follow the log"));
                 } else {
-                    respond.done(query(method.equals(SCAN_METHOD) ? point.ofScan() : point)
-                            .encode());
+                    HashReply reply = query(method.equals(SCAN_METHOD) ? point.ofScan() : point);
+                    if (reply.state() == HashReply.State.PENDING) {
+                        reply = new HashReply(HashReply.State.PENDING, (int) applied.getAsLong());
+                    }
+                    respond.done(reply.encode());
                 }
             });
         }

@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
  * A member's response to a hash request.
  *
  * @param state whether the hash is available
- * @param hash the hash, if available
+ * @param hash the hash, if available. A {@code PENDING} response to a peer has the low 32 bits of the member's applied
+ *     index instead, or 0 if they are unknown
  */
 record HashReply(State state, int hash) {
     static final HashReply PENDING = new HashReply(State.PENDING, 0);

@@ -28,6 +28,9 @@ final class HashRound {
     private final Set<Long> inFlight = new HashSet<>();
     private final Map<Long, Progress> progress = new HashMap<>();
 
+    /** The low 32 bits of each peer's applied index, from its last {@code PENDING} response. */
+    private final Map<Long, Integer> appliedBits = new HashMap<>();
+
     private record Progress(long matchIndex, long sinceNanos) {}
 
     /**
@@ -80,7 +83,10 @@ final class HashRound {
         inFlight.remove(id);
         switch (reply.state()) {
             case KNOWN, GONE -> replies.put(id, reply);
-            case PENDING -> failures.remove(id);
+            case PENDING -> {
+                failures.remove(id);
+                appliedBits.put(id, reply.hash());
+            }
             case SILENT -> {
                 if (failures.merge(id, 1, Integer::sum) >= MAX_FAILURES) {
                     replies.put(id, reply);
@@ -97,17 +103,27 @@ final class HashRound {
     }
 
     /**
-     * Returns how long a peer without a final response has lacked entries of this leader and stored none. The time
+     * Returns how long a peer without a final response has lacked entries of this member and stored none. The time
      * starts at the first call, so callers poll.
      */
     synchronized long stalledNanos(long id, ConsensusStatus status, long now) {
-        long match = status.matchIndex().getOrDefault(id, Long.MAX_VALUE);
+        long match = status.matchIndex().getOrDefault(id, reportedIndex(id, status.lastIndex()));
         Progress last = progress.get(id);
         if (last == null || last.matchIndex() != match || match >= status.lastIndex() || replies.containsKey(id)) {
             progress.put(id, new Progress(match, now));
             return 0;
         }
         return now - last.sinceNanos();
+    }
+
+    /** Replaces the match index, which an engine on a shared log does not know. Earlier releases report no index. */
+    private long reportedIndex(long id, long ownIndex) {
+        Integer bits = appliedBits.get(id);
+        if (bits == null) {
+            return 0;
+        }
+        int lead = bits - (int) ownIndex;
+        return bits == 0 ? Long.MAX_VALUE : ownIndex + lead;
     }
 
     /** Makes the next query include the silent peers, which may have started meanwhile. */

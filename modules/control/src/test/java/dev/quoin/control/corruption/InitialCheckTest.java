@@ -136,7 +136,7 @@ class InitialCheckTest {
         }
 
         void serve() {
-            hashes.respond(peers, () -> false);
+            hashes.respond(peers, () -> false, () -> 0);
             peers.start(new Silent());
         }
 
