@@ -97,11 +97,14 @@ class SeedsTest {
 
     /**
      * Seed 33 once found a bug. A member requested a snapshot and then restarted. The snapshot arrived after the
-     * restart, before the new process had requested any snapshot.
+     * restart, before the new process had requested any snapshot. With the next two, the initial corruption check
+     * delayed a snapshot while it waited for a hung or paused voter. With the last one, a hung write of the checkpoint
+     * held back the entries before it.
      */
-    @Test
-    void sharedLogRegressionSeedPasses() {
-        assertThat(ClusterRun.run(33, new QuoinMembers(Engine.SHARED_LOG), 0).violation())
+    @ParameterizedTest
+    @ValueSource(longs = {33, 77077643452134L, 77077643490624L, 77077643456264L})
+    void sharedLogRegressionSeedsPass(long seed) {
+        assertThat(ClusterRun.run(seed, new QuoinMembers(Engine.SHARED_LOG), 0).violation())
                 .isNull();
     }
 

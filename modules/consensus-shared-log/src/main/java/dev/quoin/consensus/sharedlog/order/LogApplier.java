@@ -359,6 +359,8 @@ public final class LogApplier {
         if (next.term() == claim.term() + 1
                 && application.membership().voters().contains(next.leader().member())) {
             if (!next.equals(checkpoint.now().claims().get(index))) {
+                // The earlier entries do not depend on this write, which may hang.
+                application.flush();
                 checkpoint.claimed(index, next);
                 return false;
             }
