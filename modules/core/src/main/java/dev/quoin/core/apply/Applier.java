@@ -213,7 +213,7 @@ public final class Applier implements StateMachine {
 
     /** Fails this member's requests in the batch that is being applied. They still take effect. Thread-safe. */
     public void timeOutBatch() {
-        pendingResponses.timeOut();
+        pending.countFailed(pendingResponses.timeOut());
     }
 
     /** Returns the total size of the commands applied since startup. Thread-safe. */

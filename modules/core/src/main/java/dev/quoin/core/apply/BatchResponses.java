@@ -34,9 +34,11 @@ final class BatchResponses {
         take(false).forEach(response -> response.waiter.done(response.outcome));
     }
 
-    /** Fails all requests with an unknown outcome. */
-    void timeOut() {
-        take(true).forEach(response -> response.waiter.done(Outcome.of(EtcdError.TIMEOUT)));
+    /** Fails all requests with an unknown outcome, and returns their number. */
+    int timeOut() {
+        List<Response> failed = take(true);
+        failed.forEach(response -> response.waiter.done(Outcome.of(EtcdError.TIMEOUT)));
+        return failed.size();
     }
 
     void discard() {

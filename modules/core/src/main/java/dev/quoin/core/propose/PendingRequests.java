@@ -132,6 +132,11 @@ public final class PendingRequests {
         return waiter;
     }
 
+    /** Counts requests that failed after they were {@linkplain #take taken}. */
+    public void countFailed(int requests) {
+        failed.add(requests);
+    }
+
     /** Returns the number of requests that failed while pending, or whose client left before they were applied. */
     long failed() {
         return failed.sum();
