@@ -109,6 +109,9 @@ class FrozenVolumeIT {
                 // This put fills the memtable, so its commit waits for a sync.
                 assertThatThrownBy(() -> client.put("key", "x".repeat(1 << 20)))
                         .hasMessageContaining("etcdserver: request timed out");
+                Eventually.until(
+                        "the proposal counts as failed",
+                        () -> page(frozen, "/metrics").contains("\netcd_server_proposals_failed_total 1"));
             } finally {
                 volume.thaw();
             }
