@@ -60,7 +60,7 @@ backup:
   # A secret whose entry "keys" encrypts the backup. Keep a copy outside this Kubernetes cluster.
   keySecret: ""
 
-# Experimental: keeps the log in PostgreSQL instead of running Raft. There is then no automatic repair.
+# Keeps the log in PostgreSQL instead of running Raft. There is then no automatic repair.
 # See docs/postgres-kafka.md.
 postgres:
   # For example postgresql://quoin@db1,db2,db3/quoin?sslmode=verify-full. If empty, the members run Raft.
