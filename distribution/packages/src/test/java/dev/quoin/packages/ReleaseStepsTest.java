@@ -132,6 +132,13 @@ class ReleaseStepsTest {
     }
 
     @Test
+    void dryRunRefusesImageWithoutRepository() throws Exception {
+        run(": >.mvn/jdk.pin");
+        assertThatThrownBy(() -> run("./release 1.0.0 --dry-run --image=q --image-base=oci:none"))
+                .hasMessageContaining("missing: the repository that users pull the image from");
+    }
+
+    @Test
     void dryRunReportsThatNoMemberCanStartOnOtherArchitecture() throws Exception {
         run(": >.mvn/jdk.pin && mkdir -p ../jdk/bin ../jdk/lib/server && : >../jdk/lib/server/libjvm.so");
         String dryRun = "./release 1.0.0 --dry-run --image-base=oci:none --other-java=../jdk";
