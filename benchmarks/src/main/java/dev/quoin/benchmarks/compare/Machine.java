@@ -38,12 +38,21 @@ public final class Machine {
         facts.put("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
         facts.put("memory", field(MEMORY_INFO, "MemTotal"));
         facts.put("kernel", System.getProperty("os.name") + " " + System.getProperty("os.version"));
-        facts.put("file system of the data", Files.getFileStore(folder).type());
+        facts.put("file system of the data", fileSystem(folder));
         facts.put("%d KiB written there and synced".formatted(SYNCED_BYTES >> 10), syncMicros(folder) + " µs");
         facts.put("JVM of the load generator", Runtime.version().toString());
         facts.put("load average before the run", Files.readString(LOAD_AVERAGE).split(" ", 2)[0]);
         facts.put(Caveats.BUSY, Processors.busyWithOthers(SAMPLE_INTERVAL) + " %");
         return facts;
+    }
+
+    private static String fileSystem(Path folder) {
+        try {
+            return Files.getFileStore(folder).type();
+        } catch (IOException e) {
+            // A chroot may hide the mount point.
+            return "unknown";
+        }
     }
 
     /**

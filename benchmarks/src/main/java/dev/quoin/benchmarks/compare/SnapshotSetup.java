@@ -19,7 +19,6 @@ import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +78,7 @@ final class SnapshotSetup {
                 + EngineRun.MAX_BYTES;
         int members = servers.size() * plan.members();
         double needed = members * (MEMBER_BYTES + STORE_FACTOR * (sample.fileBytes() + written) + written);
-        long free = Files.getFileStore(plan.folder()).getUsableSpace();
+        long free = plan.folder().toFile().getUsableSpace();
         if (needed > free) {
             throw new IOException(String.format(
                     Locale.ROOT,

@@ -107,7 +107,8 @@ public record DamagedFiles(Path dataDir, @Nullable Path walDir) implements Repai
             long log = externalLog().stream()
                     .mapToLong(file -> file.toFile().length())
                     .sum();
-            if (Files.getFileStore(walDir).equals(Files.getFileStore(dataDir))) {
+            // Files.getFileStore fails in a chroot whose root is not a mount point.
+            if (Files.getAttribute(walDir, "unix:dev").equals(Files.getAttribute(dataDir, "unix:dev"))) {
                 return lackOfSpace(dataDir, inside + log);
             }
             String reason = lackOfSpace(dataDir, inside);

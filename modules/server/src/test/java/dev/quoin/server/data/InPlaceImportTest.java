@@ -157,7 +157,7 @@ class InPlaceImportTest {
     void checksFreeSpaceBeforeWriting() throws IOException {
         createEtcd("log");
         try (RandomAccessFile sparse = new RandomAccessFile(snap.resolve("db").toFile(), "rw")) {
-            sparse.setLength(Files.getFileStore(snap).getTotalSpace());
+            sparse.setLength(snap.toFile().getTotalSpace());
         }
         assertRefused("MiB of free space in " + data.resolve("member"));
         assertThat(data.resolve("member").toFile().list()).containsExactly("snap");

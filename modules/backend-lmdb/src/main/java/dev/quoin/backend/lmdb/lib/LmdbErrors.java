@@ -3,8 +3,6 @@ package dev.quoin.backend.lmdb.lib;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.storage.StorageException.Kind;
 import dev.quoin.backend.support.StorageErrors;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Converts LMDB result codes to storage exceptions. */
@@ -42,14 +40,10 @@ final class LmdbErrors {
 
     /** Classifies EIO. LMDB also reports a short write as EIO, and a full disk causes short writes. */
     private static StorageException inputOutput(Path file, String text) {
-        try {
-            long left = Files.getFileStore(file).getUsableSpace();
-            if (left < LARGEST_WRITE) {
-                return new StorageException(
-                        Kind.FULL, text + ": No space left on device (" + left + " bytes are left)");
-            }
-        } catch (IOException e) {
-            return new StorageException(Kind.IO, text, e);
+        // Unlike Files.getFileStore, this works in a chroot. Both sizes are 0 if the volume does not respond.
+        long left = file.toFile().getUsableSpace();
+        if (left < LARGEST_WRITE && file.toFile().getTotalSpace() > 0) {
+            return new StorageException(Kind.FULL, text + ": No space left on device (" + left + " bytes are left)");
         }
         return new StorageException(Kind.IO, text);
     }
