@@ -51,8 +51,10 @@ public abstract class SnapshotSender implements Runnable {
     @Override
     @SuppressWarnings("NullAway") // A Completion<Void> takes null.
     public final void run() {
-        try (ReadableByteChannel open = source) {
-            send(open);
+        try {
+            try (ReadableByteChannel open = source) {
+                send(open);
+            }
             done.done(null);
         } catch (IOException | RuntimeException e) {
             failed(Reason.IO, TlsFailure.text(e));
