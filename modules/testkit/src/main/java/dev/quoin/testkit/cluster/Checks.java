@@ -55,6 +55,7 @@ final class Checks implements Violations {
     private long snapshots;
     private long changes;
     private long publications;
+    private long grants;
     private BiConsumer<MemberChange, Long> onChange = (change, index) -> {};
 
     Checks(Simulation simulation, Trace trace, List<Table> tables, boolean hasSmallQuota) {
@@ -145,6 +146,7 @@ final class Checks implements Violations {
                         || hasSmallQuota && alarm.getAlarm() == AlarmType.NOSPACE,
                 () -> "members raise an alarm: " + oneLine(request));
         publications += request.hasClusterMemberAttrSet() ? 1 : 0;
+        grants += request.hasLeaseGrant() ? 1 : 0;
         long lease = request.getLeaseRevoke().getID();
         revoking = ledger.store().leases().contains(lease) ? lease : 0;
         trace.add(
@@ -187,6 +189,11 @@ final class Checks implements Violations {
     /** Returns the number of times that a member has published its name and URLs. */
     long publications() {
         return publications;
+    }
+
+    /** Returns the number of lease grants in the log. */
+    long grants() {
+        return grants;
     }
 
     static String oneLine(Object message) {

@@ -85,13 +85,14 @@ final class MemoryComparison {
         }
     }
 
-    /** Returns a value that changes if the state does, such as when a lease ends between two calls. */
+    /** Returns a value that changes if the state does, such as when a lease begins or ends between two calls. */
     private List<Object> version() {
         ReferenceStore store = world.checks.ledger.store();
         return List.of(
                 store.revision(),
                 store.compacted(),
                 Set.copyOf(store.leases()),
+                world.checks.grants(),
                 List.copyOf(store.alarms()),
                 store.auth().version(),
                 world.checks.changes(),

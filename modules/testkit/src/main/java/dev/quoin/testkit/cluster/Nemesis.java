@@ -137,7 +137,7 @@ final class Nemesis {
             resetDiskLatency(member);
             // The first writes of a process create or repair its log, and catch up with the leader.
             if (!stopped && faults.contains(Fault.CRASH_IN_WRITE) && random.nextInt(3) == 0) {
-                crashInWrite(member);
+                endInWrite(member, true);
             }
         };
         world.members.forEach(started);
@@ -198,11 +198,11 @@ final class Nemesis {
             case DISORDER -> links.reorderAndDuplicate();
             case DELAY -> links.delay();
             case PAUSE -> pause(random.nextBoolean() ? member : world.leaderOr(member));
-            case KILL -> end(random.nextBoolean() ? member : world.leaderOr(member), false);
+            case KILL -> kill(random.nextBoolean() ? member : world.leaderOr(member));
             case DISK_ERROR -> failDisk(member);
             case CRASH -> end(random.nextBoolean() ? member : world.leaderOr(member), true);
             case CRASH_MANY -> crashMany();
-            case CRASH_IN_WRITE -> crashInWrite(member);
+            case CRASH_IN_WRITE -> endInWrite(member, true);
             case STOP -> stop(member);
             case SLOW_DISK -> {
                 world.fault("slows the disk of " + member.name());
@@ -351,8 +351,17 @@ final class Nemesis {
         });
     }
 
-    /** Cuts the power while one of the member's next few writes to its log is in progress. */
-    private void crashInWrite(ClusterMember member) {
+    /** A kill at a random time rarely leaves entries in the log that are written but not synced. */
+    private void kill(ClusterMember member) {
+        if (random.nextBoolean()) {
+            endInWrite(member, false);
+        } else {
+            end(member, false);
+        }
+    }
+
+    /** Cuts the power or kills the process while one of the member's next few writes to its log is in progress. */
+    private void endInWrite(ClusterMember member, boolean power) {
         Object process = member.processKey();
         int[] left = {random.nextInt(1 << random.nextInt(4))};
         member.site().host().disk().inject((operation, path) -> {
@@ -362,7 +371,7 @@ final class Nemesis {
             if (writes && left[0]-- == 0) {
                 world.simulation.after(Duration.ZERO, () -> {
                     if (!stopped && !world.ended && member.processKey() == process) {
-                        end(member, true);
+                        end(member, power);
                     }
                 });
             }

@@ -37,7 +37,7 @@ final class Roster {
     private final long clusterId;
     private final Map<Long, MemberEntry> entries = new TreeMap<>();
     private final Set<Long> removed = new HashSet<>();
-    private final Set<Long> enrolling = new HashSet<>();
+    private final Set<URI> enrolling = new HashSet<>();
     /** The URLs of the machines that obtain their member IDs by themselves. */
     private final Set<URI> selfRepairing = new HashSet<>();
 
@@ -228,8 +228,8 @@ final class Roster {
         if (member == null && !selfRepairing.contains(entry.peer.url())) {
             if (!world.has(Feature.ADMISSION)) {
                 startAs(id, entry.peer.name());
-            } else if (enrolling.add(id)) {
-                enroll(id);
+            } else if (enrolling.add(entry.peer.url())) {
+                enroll(entry.peer);
             }
         }
     }
@@ -237,11 +237,7 @@ final class Roster {
     /**
      * Starts a process on an empty machine. Restarts it with current flags if it refuses to start or waits too long.
      */
-    private void enroll(long id) {
-        KnownPeer peer = peer(id);
-        if (peer == null) {
-            return;
-        }
+    private void enroll(KnownPeer peer) {
         boolean founder = world.founders.contains(KnownPeer.named(peer.name()));
         List<KnownPeer> initial = founder
                 ? world.founders
@@ -255,15 +251,31 @@ final class Roster {
             host.kill();
             world.network.disconnect(address);
             admitted.ifPresentOrElse(
-                    granted -> startAdmitted(peer, granted), () -> world.later(random, 300, () -> enroll(id)));
+                    granted -> {
+                        startAdmitted(peer, granted);
+                        endEnrollment(peer.url());
+                    },
+                    () -> world.later(random, 300, () -> endEnrollment(peer.url())));
         }));
     }
 
+    /** Starts the next process, if the member that now has this URL needs one. */
+    private void endEnrollment(URI url) {
+        enrolling.remove(url);
+        List.copyOf(entries.keySet()).stream().filter(id -> url.equals(url(id))).forEach(this::ensure);
+    }
+
     private void startAdmitted(KnownPeer peer, MemberFactory.Admitted admitted) {
+        long id = admitted.identity().memberId();
+        // A recovered cluster may list an ID that a repair has reserved for a lost process. Another repair replaces it.
+        boolean isReplacement = world.has(Feature.REPAIR)
+                && removed.contains(peer.id())
+                && world.byId(id) == null
+                && (peer.url().equals(url(id)) || removed.contains(id));
         world.checks.require(
-                admitted.identity().equals(new MemberIdentity(clusterId, peer.id())),
+                admitted.identity().clusterId() == clusterId && (id == peer.id() || isReplacement),
                 () -> peer.name() + " was admitted under a wrong identity: " + admitted.identity());
-        world.network.locate(peer.url(), peer.id());
+        world.network.locate(peer.url(), id);
         MemberSite site = new MemberSite(
                 peer.name(),
                 admitted.identity(),

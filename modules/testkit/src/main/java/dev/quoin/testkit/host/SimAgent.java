@@ -47,6 +47,10 @@ final class SimAgent implements Agent {
         this.afterBatch = afterBatch;
     }
 
+    SimHost host() {
+        return host;
+    }
+
     @Override
     public String name() {
         return name;

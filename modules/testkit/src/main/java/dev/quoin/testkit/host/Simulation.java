@@ -86,6 +86,15 @@ public final class Simulation {
         event(now() + delay.toNanos(), false, action);
     }
 
+    /** Runs an action as {@link SimHost#afterWaits} does on the running task's host, or at once outside a task. */
+    public void afterWaits(Runnable action) {
+        if (running == null) {
+            action.run();
+        } else {
+            running.host().afterWaits(action);
+        }
+    }
+
     /** Returns a hash that is equal in two runs only if the same agents ran in the same order at the same times. */
     public long fingerprint() {
         return fingerprint;

@@ -66,8 +66,11 @@ final class SimPeerTransport implements PeerTransport {
 
     @Override
     public void removePeer(long memberId) {
-        removed.add(memberId);
-        dialled.remove(memberId);
+        // The peer must not learn of its removal while the calling task still waits for a disk.
+        network.simulation().afterWaits(() -> {
+            removed.add(memberId);
+            dialled.remove(memberId);
+        });
     }
 
     @Override

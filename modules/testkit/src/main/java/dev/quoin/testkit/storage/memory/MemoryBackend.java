@@ -91,7 +91,7 @@ final class MemoryBackend implements StorageBackend {
     @Override
     public long durableIndex() {
         checkOpen();
-        return store.lastSynced().index();
+        return store.durable().index();
     }
 
     @Override
