@@ -205,7 +205,7 @@ public final class RepairCoordinator {
     /** Returns true if no process has used the member's ID, and the ID is not reserved for the process of a repair. */
     private boolean isUnused(ReadView state, Member member) {
         return !KnownMember.of(member).hasStarted()
-                && RepairTable.of(state, member.getID()) == null
+                && !RepairTable.involves(state, member.getID())
                 && context.consensus().status().matchIndex().getOrDefault(member.getID(), 0L) == 0;
     }
 

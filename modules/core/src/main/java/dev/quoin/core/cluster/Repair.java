@@ -62,6 +62,10 @@ public record Repair(
         return new Repair(oldId, newId, voter, attempt, wallMillis, true, peerUrls);
     }
 
+    Repair asVoter() {
+        return new Repair(oldId, newId, true, attempt, wallMillis, oldRemoved, peerUrls);
+    }
+
     String encode() {
         return String.join(
                 " ",

@@ -42,6 +42,11 @@ public final class RepairTable {
         return row == null ? null : decode(row);
     }
 
+    /** Returns true if a repair has created or is replacing a member. No other process may take such an ID. */
+    public static boolean involves(ReadView view, long memberId) {
+        return all(view).stream().anyMatch(repair -> repair.newId() == memberId || repair.oldId() == memberId);
+    }
+
     /** Derives the answer from the membership, because a row may come from a member that did not maintain it. */
     private static boolean isActive(ReadView view, Repair repair) {
         Member replacement = ClusterTable.member(view, repair.newId());
@@ -82,11 +87,18 @@ public final class RepairTable {
         }
     }
 
-    /** Cancels a repair whose peer URL an operator has given to another member. */
+    /**
+     * Cancels a repair whose peer URL an operator has given to another member. If an operator promotes the old member
+     * instead, the repair continues, because its removal may already be proposed.
+     */
     private static void added(WriteTxn txn, @Nullable Member member) {
+        if (member == null) {
+            return;
+        }
         for (Repair repair : all(txn)) {
-            if (member != null
-                    && member.getID() != repair.newId()
+            if (member.getID() == repair.oldId()) {
+                put(txn, repair.asVoter());
+            } else if (member.getID() != repair.newId()
                     && !Collections.disjoint(member.getPeerURLsList(), repair.peerUrls())
                     && ClusterTable.member(txn, repair.newId()) == null) {
                 txn.delete(Tables.META, key(repair.newId()));

@@ -138,6 +138,32 @@ class MemberChangesTest {
     }
 
     @Test
+    void promotionOfOldIdKeepsRepairAndPromotesReplacement() {
+        Repair ofLearner = new Repair(2, 12, false, 1, 0, false, member(2).getPeerURLsList());
+        List.of(voter(1), learner(2, 1), ofLearner.beginning(), promotion(2), ofLearner.removal())
+                .forEach(this::apply);
+        assertThat(activeRepair()).isEqualTo(repair(2, 12).afterRemoval());
+    }
+
+    @Test
+    void idOfReplacementStaysReservedWhileItIsReplacedAgain() {
+        Member replacement = member(2).toBuilder().setID(12).build();
+        List.of(
+                        voter(1),
+                        voter(2),
+                        repair(2, 12).beginning(),
+                        repair(2, 12).removal(),
+                        new MemberChange(Kind.ADD_LEARNER, 12, replacement.toByteArray()),
+                        new Repair(12, 22, true, 2, 0, false, replacement.getPeerURLsList()).beginning())
+                .forEach(this::apply);
+        try (StoreView view = store.openView()) {
+            assertThat(RepairTable.involves(view.backend(), 12)).isTrue();
+            assertThat(RepairTable.involves(view.backend(), 22)).isTrue();
+            assertThat(RepairTable.involves(view.backend(), 1)).isFalse();
+        }
+    }
+
+    @Test
     void ignoresDamagedOrNewerRepairRecord() {
         String text = repair(1, -11).encode();
         assertThat(Repair.decode(text)).isEqualTo(repair(1, -11));
