@@ -233,7 +233,7 @@ final class ConsensusParts {
         peers.guard(directoryIdGuard);
         rollbacks = consensus.logExtent().isEmpty() ? null : parts.add(rollbackGuard(config, environment));
         peers.whenRemoved(removal::happened);
-        MembersRpc.respond(peers, storage.store, storage.headers.message(0));
+        MembersRpc.respond(peers, storage.store, storage.headers.message(0), machine::removalsAreDurable);
         VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
         storage.hashes.respond(
                 peers, consensus::isDetached, () -> consensus.status().appliedIndex());

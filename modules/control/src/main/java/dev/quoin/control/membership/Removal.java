@@ -32,8 +32,8 @@ public final class Removal {
     }
 
     /**
-     * Starts to act on {@link #applied}. The removal counts only after a remaining voter has applied it too, or after a
-     * timeout. Until then, the others may need this member's vote to learn that the removal is committed.
+     * Starts to act on {@link #applied}. The removal counts only after a remaining voter has stored it durably, or
+     * after a timeout. Until then, the others may need this member's vote to learn that the removal is committed.
      */
     public void start(MemberContext context, PeerTransport peers) {
         remaining.thenAccept(others -> {
@@ -53,7 +53,7 @@ public final class Removal {
         context.agent()
                 .schedule(
                         POLL_NANOS,
-                        () -> MembersRpc.query(peers, url).whenComplete((cluster, failure) -> {
+                        () -> MembersRpc.queryDurable(peers, url).whenComplete((cluster, failure) -> {
                             if (failure == null
                                     && !cluster.members().isEmpty()
                                     && cluster.members().stream().noneMatch(member -> member.id() == context.id())) {

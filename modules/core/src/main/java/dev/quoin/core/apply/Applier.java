@@ -66,6 +66,7 @@ public final class Applier implements StateMachine {
     private long term;
     private volatile long appliedBytes;
     private volatile boolean installing;
+    private volatile long lastVoterRemoval;
     private final Envelope envelope = new Envelope();
     private final BatchResponses pendingResponses = new BatchResponses();
 
@@ -216,6 +217,11 @@ public final class Applier implements StateMachine {
         pending.countFailed(pendingResponses.timeOut());
     }
 
+    /** Returns false while a crash could undo the removal of a voter. Thread-safe. */
+    public boolean removalsAreDurable() {
+        return backend.durableIndex() >= lastVoterRemoval;
+    }
+
     /** Returns the total size of the commands applied since startup. Thread-safe. */
     public long appliedBytes() {
         return appliedBytes;
@@ -276,6 +282,9 @@ public final class Applier implements StateMachine {
         MemberVeto veto = changes.apply(txn, change);
         if (veto == null) {
             ClusterTable.configuration(txn.tables(), after);
+            if (removesVoter) {
+                lastVoterRemoval = index;
+            }
         }
         store.commit(txn, index);
         if (veto == null) {

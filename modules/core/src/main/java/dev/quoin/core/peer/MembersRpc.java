@@ -16,6 +16,7 @@ import dev.quoin.protocol.rpc.ResponseHeader;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,10 +31,19 @@ public final class MembersRpc {
 
     private MembersRpc() {}
 
-    /** Registers the handler. It responds from the local state, which may be stale. */
-    public static void respond(PeerHub hub, Store store, ResponseHeader header) {
+    /**
+     * Registers the handler. It responds from the local state, which may be stale.
+     *
+     * @param removalsAreDurable returns false while a crash could undo the removal of a voter
+     */
+    public static void respond(PeerHub hub, Store store, ResponseHeader header, BooleanSupplier removalsAreDurable) {
         hub.respond(METHOD, (request, respond) -> {
             try (StoreView view = store.openView()) {
+                // Open the view first, so that the check covers every removal in it.
+                if (request.length > 0 && !removalsAreDurable.getAsBoolean()) {
+                    respond.done(new byte[0]);
+                    return;
+                }
                 ClusterHistory history = ClusterHistory.of(view.backend());
                 MemberListResponse.Builder list = MemberListResponse.newBuilder()
                         .setHeader(header)
@@ -48,8 +58,12 @@ public final class MembersRpc {
 
     /** Queries the Quoin or etcd member at a URL. A Quoin member of another cluster reports only its cluster ID. */
     public static CompletableFuture<KnownCluster> query(PeerTransport transport, URI peer) {
+        return query(transport, peer, new byte[0]);
+    }
+
+    private static CompletableFuture<KnownCluster> query(PeerTransport transport, URI peer, byte[] request) {
         CompletableFuture<KnownCluster> result = new CompletableFuture<>();
-        new FallbackPeerRpcClient().query(transport, peer, METHOD, new byte[0], new Completion<>() {
+        new FallbackPeerRpcClient().query(transport, peer, METHOD, request, new Completion<>() {
             @Override
             public void done(byte[] respond) {
                 try {
@@ -76,6 +90,14 @@ public final class MembersRpc {
             }
         });
         return result;
+    }
+
+    /**
+     * Queries a member as {@link #query} does. The list is empty while a crash of that member could undo the removal of
+     * a voter. etcd members and earlier releases always return their list.
+     */
+    public static CompletableFuture<KnownCluster> queryDurable(PeerTransport transport, URI peer) {
+        return query(transport, peer, new byte[] {1});
     }
 
     /**

@@ -104,12 +104,12 @@ class EarlyMembersTest {
             txn.commit(1);
         }
         ResponseHeader header = ResponseHeader.newBuilder().setMemberId(OWN).build();
-        MembersRpc.respond(own, Store.open(backend), header);
+        MembersRpc.respond(own, Store.open(backend), header, () -> true);
         assertThat(queryMembers().restored()).isTrue();
         assertThat(queryMembers().sendsMarks()).isFalse();
 
         new ClusterHistory(7, true, 0).assignTo(backend);
-        MembersRpc.respond(own, Store.open(backend), header);
+        MembersRpc.respond(own, Store.open(backend), header, () -> true);
         assertThat(queryMembers().sendsMarks()).isTrue();
     }
 

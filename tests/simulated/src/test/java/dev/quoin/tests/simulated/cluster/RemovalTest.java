@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.core.cluster.ChangeContext;
+import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.peer.PeerDirectory;
+import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.Member;
+import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import dev.quoin.testkit.host.SimHost;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
+import dev.quoin.tests.simulated.fixture.SimulatedCluster;
+import dev.quoin.tests.simulated.fixture.SimulatedCluster.Machine;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +38,29 @@ class RemovalTest {
             member.host.simulation().runFor(Duration.ofSeconds(10));
             assertThat(exits).isFalse();
             member.run("the member gives up waiting", exits::get);
+        }
+    }
+
+    /** After a power loss during the sync, the remaining voter would need the removed member's vote again. */
+    @Test
+    void removedMemberWaitsUntilRemainingVoterHasSynced() {
+        try (SimulatedCluster cluster = new SimulatedCluster(2, ClusterOptions.DEFAULT).start()) {
+            Machine leader = cluster.leader();
+            Machine removed = cluster.followers().getFirst();
+            AtomicBoolean exits = new AtomicBoolean();
+            removed.node().whenRemoved(() -> exits.set(true));
+            cluster.run(Duration.ofSeconds(10));
+            leader.data.delayStoreSyncs(Duration.ofSeconds(5));
+
+            leader.begin(
+                    EtcdMethods.MEMBER_REMOVE,
+                    MemberRemoveRequest.newBuilder().setID(removed.id()).build(),
+                    Map.of());
+
+            cluster.run(Duration.ofSeconds(4));
+            assertThat(exits).isFalse();
+            cluster.run(Duration.ofSeconds(2));
+            assertThat(exits).isTrue();
         }
     }
 
