@@ -197,7 +197,7 @@ final class Services {
     void start() {
         health.start(relay.progress(), condition -> {
             leaderStreams.check(condition);
-            if (condition.staysStuck()) {
+            if (condition.staysCutOff()) {
                 cluster.machine.timeOutBatch();
             }
         });

@@ -78,6 +78,11 @@ public record Condition(
         return is(State.STUCK) && hasLasted(CallTable.GRACE_TIMEOUTS);
     }
 
+    /** Returns true if the member has been stuck or isolated for longer than a short fault lasts. */
+    public boolean staysCutOff() {
+        return (is(State.STUCK) || is(State.ISOLATED)) && hasLasted(CallTable.GRACE_TIMEOUTS);
+    }
+
     /** Returns true if the state has lasted for at least this many election timeouts. */
     boolean hasLasted(int timeouts) {
         return checks >= timeouts * CHECKS_PER_TIMEOUT;

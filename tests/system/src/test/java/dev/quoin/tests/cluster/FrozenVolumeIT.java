@@ -16,13 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Freezes the volume that holds the leader's data directory and log file. Meanwhile, a client reads and writes through
@@ -91,8 +92,9 @@ class FrozenVolumeIT {
     }
 
     /** Otherwise a client without a deadline would keep its lock, and renew its lease through another member. */
-    @Test
-    void writeWhoseCommitHangsTimesOut() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writeWhoseCommitHangsTimesOut(boolean isIsolated) throws IOException {
         Optional<LoopVolume> mounted = LoopVolume.mount(directory.resolve("m0"), 1024);
         Assumptions.assumeTrue(mounted.isPresent(), LoopVolume.NOT_ALLOWED);
         try (LoopVolume volume = mounted.get();
@@ -107,8 +109,16 @@ class FrozenVolumeIT {
                 volume.freeze();
 
                 // This put fills the memtable, so its commit waits for a sync.
-                assertThatThrownBy(() -> client.put("key", "x".repeat(1 << 20)))
-                        .hasMessageContaining("etcdserver: request timed out");
+                CompletableFuture<Long> put =
+                        CompletableFuture.supplyAsync(() -> client.put("key", "x".repeat(1 << 20)));
+                if (isIsolated) {
+                    Eventually.until(
+                            "the others have applied the put",
+                            () -> members.get(2).revision() == 2);
+                    members.get(1).kill();
+                    members.get(2).kill();
+                }
+                assertThatThrownBy(put::join).hasMessageContaining("etcdserver: request timed out");
                 Eventually.until(
                         "the proposal counts as failed",
                         () -> page(frozen, "/metrics").contains("\netcd_server_proposals_failed_total 1"));
