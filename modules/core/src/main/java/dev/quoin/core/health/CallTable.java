@@ -56,7 +56,7 @@ public final class CallTable {
             case IMPAIRED -> whileImpaired(condition, call);
             case ISOLATED -> whileIsolated(condition, call, client);
             case STUCK -> whileStuck(condition, call, client);
-            case STOPPED -> isEndless(call) ? STOP : whileHealthy(call);
+            case STOPPED -> whileStopped(call, client);
         };
     }
 
@@ -99,6 +99,17 @@ public final class CallTable {
             default -> false;
         };
         return isRelayed ? RELAY : withoutRelay(condition, call, client);
+    }
+
+    /**
+     * The Go client logs in before it reopens an ended stream. If this member issued that token, the stream would wait
+     * for the restart, which loses the token. All watches of the stream would then fail.
+     */
+    private static Action whileStopped(CallType call, ClientType client) {
+        if (call == CallType.REPEATED_LOGIN && client.isPersistent()) {
+            return REFER;
+        }
+        return isEndless(call) ? STOP : whileHealthy(call);
     }
 
     /** Returns what a stuck member does by itself. */
