@@ -14,7 +14,8 @@ const backupInterval = 10 * time.Second
 
 // backUp downloads a snapshot as a new client. A current snapshot has all values that are not compacted.
 func (i *instance) backUp(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, backupInterval)
+	// The client outlives the deadline. Otherwise its closing could hide the timeout behind a lost connection.
+	download, cancel := context.WithTimeout(ctx, backupInterval)
 	defer cancel()
 	timeout := i.trial.cluster.opts.progressTimeout
 	recent, old := i.feed.retainedOlderThan(maxLag), i.feed.retainedOlderThan(timeout)
@@ -22,7 +23,7 @@ func (i *instance) backUp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	response, err := etcd.SnapshotWithVersion(ctx)
+	response, err := etcd.SnapshotWithVersion(download)
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,8 @@ const (
 	etcdErrorsFile    = "benchmarks/incidents/etcd-errors.txt"
 	compatibilityFile = "docs/compatibility.md"
 	unexpectedKind    = "unexpected"
+	// onlyThatMember limits a row of the table to the clients that know only the sick member.
+	onlyThatMember = "for a client of only that member"
 )
 
 var (
@@ -26,10 +28,10 @@ var (
 type occurrence struct{ incident, class string }
 
 // expectedErrors has the errors of etcd and Quoin's documented differences, for each kind of incident.
-type expectedErrors struct{ etcd, documented map[occurrence]bool }
+type expectedErrors struct{ etcd, documented, documentedIfSick map[occurrence]bool }
 
 func loadExpectedErrors(repository string) (*expectedErrors, error) {
-	e := &expectedErrors{etcd: map[occurrence]bool{}, documented: map[occurrence]bool{}}
+	e := &expectedErrors{map[occurrence]bool{}, map[occurrence]bool{}, map[occurrence]bool{}}
 	list, err := os.ReadFile(filepath.Join(repository, etcdErrorsFile))
 	if err != nil {
 		return nil, err
@@ -56,11 +58,15 @@ func loadExpectedErrors(repository string) (*expectedErrors, error) {
 		if strings.TrimSpace(row[3]) == "" {
 			return nil, fmt.Errorf("%s gives no reason for %q", compatibilityFile, row[1])
 		}
+		documented := e.documented
+		if strings.Contains(row[2], onlyThatMember) {
+			documented = e.documentedIfSick
+		}
 		for _, kind := range codeSpan.FindAllStringSubmatch(row[2], -1) {
 			if !isIncidentKind(kind[1]) {
 				return nil, fmt.Errorf("%s names the unknown kind of incident %q", compatibilityFile, kind[1])
 			}
-			e.documented[occurrence{kind[1], classify(row[1])}] = true
+			documented[occurrence{kind[1], classify(row[1])}] = true
 		}
 	}
 	return e, nil
@@ -109,13 +115,17 @@ func (e *expectedErrors) judge(results []*trialResult) {
 			classes := a.errorClasses()
 			for _, class := range slices.Sorted(maps.Keys(classes)) {
 				inKind := occurrence{kindOf(r.Incident), class}
-				if !given[occurrence{r.Incident, class}] && !e.etcd[inKind] && !e.documented[inKind] {
+				if !given[occurrence{r.Incident, class}] && !e.etcd[inKind] && !e.isDocumented(inKind, a.Layout) {
 					a.findf(unexpectedKind, "etcd does not give the error %q, and %s does not list it; an example is: %s",
 						class, compatibilityFile, classes[class])
 				}
 			}
 		}
 	}
+}
+
+func (e *expectedErrors) isDocumented(o occurrence, layout string) bool {
+	return e.documented[o] || e.documentedIfSick[o] && (layout == layoutSick || layout == layoutLeader)
 }
 
 // unlisted returns the lines that etcd's list of errors lacks.

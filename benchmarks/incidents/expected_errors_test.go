@@ -54,3 +54,17 @@ func TestErrorsMustBeGivenByEtcdOrDocumented(t *testing.T) {
 		t.Errorf("got the unlisted errors %q", got)
 	}
 }
+
+func TestRestartMayCostOnlyTheLeasesOfThatMembersOwnClients(t *testing.T) {
+	expected, err := loadExpectedErrors("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for layout, findings := range map[string]int{layoutSick: 0, layoutLeader: 0, layoutAll: 1, layoutHealthy: 1} {
+		a := &applicationResult{Layout: layout, Errors: map[string][]int64{"the lease was lost": {0}}}
+		expected.judge([]*trialResult{{Incident: "follower-restart", Applications: []*applicationResult{a}}})
+		if len(a.Findings) != findings {
+			t.Errorf("%s: got %v, want %d findings", layout, a.Findings, findings)
+		}
+	}
+}
