@@ -18,7 +18,7 @@ import org.opentest4j.TestAbortedException;
 @Tag("aot-cache")
 class CompareIT {
     @Test
-    void warnsOnlyAboutBackendWithoutAotCache(@TempDir Path directory) throws Exception {
+    void warnsOnlyAboutServerWithoutAotCache(@TempDir Path directory) throws Exception {
         Path output = directory.resolve("output");
         Path json = directory.resolve("report.json");
         ProcessBuilder command = new ProcessBuilder(
@@ -26,6 +26,8 @@ class CompareIT {
                         "--server=" + home("../distribution/target", "bin/quoin"),
                         "compare",
                         "rocksdb,lmdb",
+                        // The build's cache serves every bundled backend, but no other transport.
+                        "--server-flag=lmdb=--transport=grpcjava",
                         "--workload=put",
                         "--keys=100",
                         "--rounds=2",

@@ -168,7 +168,7 @@ class EnvironmentIT {
 
     @Test
     void manyProcessorsLeaveDescriptorsForClients() throws Exception {
-        assertThat(output("ulimit -n 1024; QUOIN_JAVA_OPTS=-XX:ActiveProcessorCount=128 etcd config"))
+        assertThat(output("ulimit -n 1024; QUOIN_JAVA_OPTS=-XX:ActiveProcessorCount=128 etcd config --memory=4GiB"))
                 .containsPattern("net-max-connections\\W+352\\b");
     }
 }

@@ -96,7 +96,8 @@ class MistakesIT {
     private void foreignDirectories() throws IOException {
         Path notes = Files.createDirectory(directory.resolve("foreign"));
         Files.writeString(notes.resolve("notes.txt"), "somebody else's");
-        tryStart("data directory of something else", spec(notes), "foreign");
+        // As in etcd, other files do not prevent a start.
+        spec(notes).start().close();
         assertThat(notes.resolve("notes.txt")).hasContent("somebody else's");
         if (Peer.find().isPresent()) {
             Path etcds = directory.resolve("of-etcd");
