@@ -75,12 +75,29 @@ class ReleaseStepsTest {
                 - Earlier
                 """);
 
-        assertThat(run("distribution/release/notes 1.1.0 https://example.com/quoin gate site"))
+        assertThat(run("distribution/release/notes 1.1.0 https://example.com/quoin x86_64 gate site"))
                 .containsSubsequence(
                         "have not passed for this release:** gate, site.",
+                        run("git rev-parse HEAD").strip() + ", for Linux on x86_64.",
                         "gpg --verify SHA256SUMS.asc SHA256SUMS",
                         "[Backup](https://example.com/quoin/blob/v1.1.0/docs/backup.md#restore) and [etcd](https://etcd.io)")
                 .doesNotContain("Earlier");
+    }
+
+    @Test
+    void shippedManualHasNoDeadLink() throws Exception {
+        run("distribution/release/set-version 9.8.7 https://example.com/quoin example.com/quoin");
+        run("mkdir ../tools && tools/copy-manual ../tools 9.8.7");
+
+        assertThat(run("""
+                cd ../tools && grep -roE --include='*.md' '\\]\\([^):#]+[)#]' . | while IFS=: read -r page link; do
+                  link=${link#??}
+                  [ -e "${page%/*}/${link%?}" ] || echo "$page $link"
+                done
+                """)).isEmpty();
+        assertThat(directory.resolve("tools/README.md"))
+                .content()
+                .contains("](https://example.com/quoin/blob/v9.8.7/tests/README.md)");
     }
 
     @Test
