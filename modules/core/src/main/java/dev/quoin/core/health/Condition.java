@@ -78,9 +78,9 @@ public record Condition(
         return is(State.STUCK) && hasLasted(CallTable.GRACE_TIMEOUTS);
     }
 
-    /** Returns true if the member has been stuck or isolated for longer than a short fault lasts. */
+    /** Returns true if the member has been stuck, isolated or without a leader for longer than a short fault lasts. */
     public boolean staysCutOff() {
-        return (is(State.STUCK) || is(State.ISOLATED)) && hasLasted(CallTable.GRACE_TIMEOUTS);
+        return leader == Leader.LOST || (is(State.STUCK) || is(State.ISOLATED)) && hasLasted(CallTable.GRACE_TIMEOUTS);
     }
 
     /** Returns true if the state has lasted for at least this many election timeouts. */

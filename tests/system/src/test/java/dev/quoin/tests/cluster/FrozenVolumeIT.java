@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Freezes the volume that holds the leader's data directory and log file. Meanwhile, a client reads and writes through
@@ -91,10 +91,18 @@ class FrozenVolumeIT {
         }
     }
 
+    /** The state of the other members while a commit hangs. */
+    enum Others {
+        RUNNING,
+        UNREACHABLE,
+        /** Their ports refuse connections, so the remaining member does not count as isolated. */
+        EXITED
+    }
+
     /** Otherwise a client without a deadline would keep its lock, and renew its lease through another member. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void writeWhoseCommitHangsTimesOut(boolean isIsolated) throws IOException {
+    @EnumSource
+    void writeWhoseCommitHangsTimesOut(Others others) throws IOException {
         Optional<LoopVolume> mounted = LoopVolume.mount(directory.resolve("m0"), 1024);
         Assumptions.assumeTrue(mounted.isPresent(), LoopVolume.NOT_ALLOWED);
         try (LoopVolume volume = mounted.get();
@@ -111,12 +119,16 @@ class FrozenVolumeIT {
                 // This put fills the memtable, so its commit waits for a sync.
                 CompletableFuture<Long> put =
                         CompletableFuture.supplyAsync(() -> client.put("key", "x".repeat(1 << 20)));
-                if (isIsolated) {
+                if (others != Others.RUNNING) {
                     Eventually.until(
                             "the others have applied the put",
                             () -> members.get(2).revision() == 2);
                     members.get(1).kill();
                     members.get(2).kill();
+                }
+                if (others == Others.EXITED) {
+                    members.get(1).gate().close();
+                    members.get(2).gate().close();
                 }
                 assertThatThrownBy(put::join).hasMessageContaining("etcdserver: request timed out");
                 Eventually.until(
