@@ -182,7 +182,7 @@ final class ConsensusParts {
         storage.compactor.syncThrough(trimmer::syncAfterCompaction);
 
         housekeeping = parts.add(host.startAgent("housekeeping", HOUSEKEEPING_INBOX, () -> {}));
-        directory.start(housekeeping);
+        directory.start(housekeeping, machine::hasUnsyncedRemoval);
         MemberContext context = new MemberContext(ownId, housekeeping, host.clock(), storage.store, consensus);
         LeaseProposer leaseProposer = new LeaseProposer(reads, proposer, storage.auth.authentication::root);
         storage.lessor.proposeThrough(

@@ -67,6 +67,7 @@ public final class Applier implements StateMachine {
     private volatile long appliedBytes;
     private volatile boolean installing;
     private volatile long lastVoterRemoval;
+    private volatile boolean removalSyncFailed;
     private final Envelope envelope = new Envelope();
     private final BatchResponses pendingResponses = new BatchResponses();
 
@@ -222,6 +223,11 @@ public final class Applier implements StateMachine {
         return backend.durableIndex() >= lastVoterRemoval;
     }
 
+    /** Returns true if a full volume keeps the removal of a voter from becoming durable. Thread-safe. */
+    public boolean hasUnsyncedRemoval() {
+        return removalSyncFailed && !removalsAreDurable();
+    }
+
     /** Returns the total size of the commands applied since startup. Thread-safe. */
     public long appliedBytes() {
         return appliedBytes;
@@ -303,11 +309,13 @@ public final class Applier implements StateMachine {
     private void syncRemoval() {
         try {
             backend.sync();
+            removalSyncFailed = false;
         } catch (StorageException e) {
             // The periodic sync reports a full volume, and tries again.
             if (e.kind() != StorageException.Kind.FULL) {
                 throw e;
             }
+            removalSyncFailed = true;
         }
     }
 

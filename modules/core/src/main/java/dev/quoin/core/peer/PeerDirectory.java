@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +29,13 @@ import org.slf4j.LoggerFactory;
 public final class PeerDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
 
-    private static final long LEARNER_DELAY_NANOS = 30_000_000_000L;
+    private static final long REMOVAL_DELAY_NANOS = 30_000_000_000L;
 
     private final PeerTransport transport;
     private final long ownId;
     private final Set<Long> members = new HashSet<>();
     private final CompletableFuture<Agent> timer = new CompletableFuture<>();
+    private volatile BooleanSupplier hasUnsyncedRemoval = () -> false;
     private boolean isLearner;
 
     /** Creates the directory of a member's peers. */
@@ -71,18 +73,20 @@ public final class PeerDirectory {
         ids.forEach(this::remove);
     }
 
-    /** Sets the agent for delayed removals. */
-    public void start(Agent agent) {
+    /** Sets the agent for delayed removals, and the test for a removal that this member has failed to sync. */
+    public void start(Agent agent, BooleanSupplier hasUnsyncedRemoval) {
+        this.hasUnsyncedRemoval = hasUnsyncedRemoval;
         timer.complete(agent);
     }
 
     /**
      * A peer exits when the transport tells it of its removal. A learner may have applied the removal before any
-     * remaining voter, which would still need that peer's vote. So a learner waits.
+     * remaining voter, which would still need that peer's vote. So a learner waits. So does a voter that would forget
+     * the removal in a crash.
      */
     private void remove(long id) {
-        if (isLearner) {
-            timer.thenAccept(agent -> agent.schedule(LEARNER_DELAY_NANOS, () -> transport.removePeer(id)));
+        if (isLearner || hasUnsyncedRemoval.getAsBoolean()) {
+            timer.thenAccept(agent -> agent.schedule(REMOVAL_DELAY_NANOS, () -> transport.removePeer(id)));
         } else {
             transport.removePeer(id);
         }

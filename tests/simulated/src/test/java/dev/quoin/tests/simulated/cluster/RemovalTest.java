@@ -64,6 +64,28 @@ class RemovalTest {
         }
     }
 
+    @Test
+    void removedMemberWaitsWhileRemainingVoterCannotSync() {
+        try (SimulatedCluster cluster = new SimulatedCluster(2, ClusterOptions.DEFAULT).start()) {
+            Machine leader = cluster.leader();
+            Machine removed = cluster.followers().getFirst();
+            AtomicBoolean exits = new AtomicBoolean();
+            removed.node().whenRemoved(() -> exits.set(true));
+            cluster.run(Duration.ofSeconds(10));
+            leader.data.fillStoreVolume();
+
+            leader.begin(
+                    EtcdMethods.MEMBER_REMOVE,
+                    MemberRemoveRequest.newBuilder().setID(removed.id()).build(),
+                    Map.of());
+
+            cluster.run(Duration.ofSeconds(20));
+            assertThat(exits).isFalse();
+            cluster.run(Duration.ofSeconds(20));
+            assertThat(exits).isTrue();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void onlyVoterReportsRemovalAtOnce(boolean isLearner) {
@@ -74,7 +96,7 @@ class RemovalTest {
                 new Class<?>[] {PeerTransport.class},
                 (_, method, arguments) -> method.getName().equals("removePeer") && removed.add(arguments[0]));
         PeerDirectory directory = new PeerDirectory(transport, 1);
-        directory.start(host.startAgent("timer", 4, () -> {}));
+        directory.start(host.startAgent("timer", 4, () -> {}), () -> false);
 
         directory.update(List.of(member(1, isLearner), member(2, false), member(3, false)));
         directory.update(List.of(member(1, isLearner), member(2, false)));
