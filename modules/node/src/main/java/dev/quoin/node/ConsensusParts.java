@@ -65,6 +65,7 @@ import dev.quoin.protocol.error.EtcdError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -300,13 +301,13 @@ final class ConsensusParts {
         leadership.avoid(backup == null ? () -> {} : backup::beforeHandOver);
     }
 
-    void start() {
+    void start(BooleanSupplier isBehind) {
         consensus.start();
         if (rollbacks != null) {
             rollbacks.start();
         }
         trimmer.start();
-        maintenance.start();
+        maintenance.start(isBehind);
         versions.start();
         corruption.start();
         restoreCheck.start();

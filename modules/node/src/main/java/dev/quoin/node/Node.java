@@ -157,7 +157,7 @@ public final class Node implements AutoCloseable {
 
     /** Starts to take part in the cluster. */
     public void start() {
-        cluster.start();
+        cluster.start(services.health::isBehind);
         services.start();
         storage.compactor.start();
     }

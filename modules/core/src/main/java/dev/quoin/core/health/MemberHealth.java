@@ -94,6 +94,11 @@ public final class MemberHealth {
         return impaired;
     }
 
+    /** Returns true if this member is stuck only because it trailed the others at the last check. */
+    public boolean isBehind() {
+        return condition.is(State.STUCK) && !role.isAside();
+    }
+
     /** Returns true after {@link #beginStop} or {@link #stop}. */
     public boolean isStopping() {
         return lifecycle != State.HEALTHY;

@@ -6,6 +6,7 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.core.read.LinearizableReads;
+import java.util.function.BooleanSupplier;
 
 /**
  * Detects when this member has caught up after a restart. Used by one agent.
@@ -14,7 +15,7 @@ import dev.quoin.core.read.LinearizableReads;
  * than the snapshot. The barrier then completes as soon as the snapshot is installed. At that point, the member has not
  * yet applied the entries that were committed during the transfer. The barrier is therefore repeated until it completes
  * quickly, which shows that the member was only slightly behind. The apply backlog must also be small, or the consensus
- * engine would refuse client requests.
+ * engine would refuse client requests. So would a member that its last health check found to be behind.
  */
 final class CatchUpDetector {
     /** Well below the apply backlog at which a consensus engine refuses proposals. */
@@ -55,8 +56,12 @@ final class CatchUpDetector {
         return over;
     }
 
-    /** Starts a read barrier unless one is pending. Call periodically. */
-    void poll() {
+    /**
+     * Starts a read barrier unless one is pending. Call periodically.
+     *
+     * @param isBehind returns true while the member refuses calls because of its lag
+     */
+    void poll(BooleanSupplier isBehind) {
         if (over || barrierPending || consensus.status().leaderId() == 0) {
             return;
         }
@@ -64,14 +69,16 @@ final class CatchUpDetector {
         long startNanos = clock.nanoTime();
         reads.barrier(
                 Priority.URGENT,
-                () -> agent.offer(() -> onResponse(clock.nanoTime() - startNanos)),
+                () -> agent.offer(() -> onResponse(clock.nanoTime() - startNanos, isBehind)),
                 error -> agent.offer(() -> barrierPending = false));
     }
 
-    private void onResponse(long nanos) {
+    private void onResponse(long nanos, BooleanSupplier isBehind) {
         barrierPending = false;
         ConsensusStatus status = consensus.status();
-        if (nanos < maxBarrierNanos && status.commitIndex() - status.appliedIndex() <= MAX_APPLY_BACKLOG) {
+        if (nanos < maxBarrierNanos
+                && status.commitIndex() - status.appliedIndex() <= MAX_APPLY_BACKLOG
+                && !isBehind.getAsBoolean()) {
             over = true;
             caughtUp.run();
         }

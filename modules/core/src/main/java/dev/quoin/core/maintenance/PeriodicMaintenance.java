@@ -21,6 +21,7 @@ import dev.quoin.protocol.rpc.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs a member's periodic maintenance, a few times a second: it publishes the member's name and client URLs to the
@@ -47,6 +48,7 @@ public final class PeriodicMaintenance {
     private final CatchUpDetector catchingUp;
     private final List<Runnable> waiting = new ArrayList<>();
     private final CompletableFuture<Void> idMismatch = new CompletableFuture<>();
+    private BooleanSupplier isBehind = () -> false;
     private boolean published;
 
     private int ticksUntilRetry;
@@ -72,7 +74,9 @@ public final class PeriodicMaintenance {
         this.catchingUp = new CatchUpDetector(consensus, reads, agent, clock, electionNanos, this::notifyIfReady);
     }
 
-    public void start() {
+    /** Starts the task. The member does not become ready while {@code isBehind} returns true. */
+    public void start(BooleanSupplier isBehind) {
+        this.isBehind = isBehind;
         agent.offer(this::tick);
     }
 
@@ -118,7 +122,7 @@ public final class PeriodicMaintenance {
             quota.poll();
             // Published attributes do not prove that this member is up to date, because they may have been published
             // before a restart. The member must also catch up before it serves clients.
-            catchingUp.poll();
+            catchingUp.poll(isBehind);
         }
         store.clientViews().poll(clock.nanoTime(), quota.isVolumeFull());
         boolean idle = status.lastIndex() == seenIndex;

@@ -94,6 +94,6 @@ class CatchingUpTest {
     }
 
     private void poll() {
-        agent.offer(catchingUp::poll);
+        agent.offer(() -> catchingUp.poll(() -> false));
     }
 }

@@ -309,6 +309,24 @@ class SickMemberTest {
         assertThat(follower.metric("quoin_member_condition{state=\"healthy\"}")).isOne();
     }
 
+    @Test
+    void memberThatWasStuckDuringItsStartServesAsSoonAsItIsReady() {
+        follower.kill();
+        isolate(follower);
+        follower.restart();
+        cluster.run(Duration.ofSeconds(10));
+        Runnable resume = follower.process().suspend("raft-apply"::equals);
+        leader.put("key", "").response();
+        cluster.network.mend();
+        cluster.run(Duration.ofSeconds(12));
+        assertThat(follower.metric("quoin_member_condition{state=\"stuck\"}")).isOne();
+
+        resume.run();
+        follower.awaitReady();
+
+        assertThat(follower.put("key", "").isOk()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void hungMemberOfSharedLogEndsItsStreams(boolean onLeader) {
