@@ -197,7 +197,7 @@ final class Services {
     void start() {
         health.start(relay.progress(), condition -> {
             leaderStreams.check(condition);
-            if (condition.staysCutOff()) {
+            if (condition.staysCutOff(cluster.consensus.needsQuorum())) {
                 cluster.machine.timeOutBatch();
             }
         });

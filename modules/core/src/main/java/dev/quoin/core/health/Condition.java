@@ -78,9 +78,15 @@ public record Condition(
         return is(State.STUCK) && hasLasted(CallTable.GRACE_TIMEOUTS);
     }
 
-    /** Returns true if the member has been stuck, isolated or without a leader for longer than a short fault lasts. */
-    public boolean staysCutOff() {
-        return leader == Leader.LOST || (is(State.STUCK) || is(State.ISOLATED)) && hasLasted(CallTable.GRACE_TIMEOUTS);
+    /**
+     * Returns true if the member has been stuck or isolated for longer than a short fault lasts, or is impaired and has
+     * lost its quorum's leader. A lost leader alone is not enough: a read replica notices its return late, and a member
+     * of a shared log reports none while it applies a large request.
+     */
+    public boolean staysCutOff(boolean needsQuorum) {
+        return is(State.IMPAIRED)
+                ? needsQuorum && leader == Leader.LOST
+                : (is(State.STUCK) || is(State.ISOLATED)) && hasLasted(CallTable.GRACE_TIMEOUTS);
     }
 
     /** Returns true if the state has lasted for at least this many election timeouts. */
