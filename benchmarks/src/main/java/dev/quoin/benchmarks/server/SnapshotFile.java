@@ -55,10 +55,13 @@ public record SnapshotFile(Path path) {
                 .map(flag -> flag.split("=", 2)[1])
                 .findFirst()
                 .orElse("rocksdb");
-        List<String> flags = command.stream()
+        Path restorer = restorer(target.spec()).toAbsolutePath();
+        // Every server must start with the snapshot's history, which quoinutl compacts by default.
+        List<String> flags = new ArrayList<>(restorer.endsWith("quoinutl") ? List.of("--bump-revision=0") : List.of());
+        command.stream()
                 .filter(flag -> RESTORE_FLAGS.matcher(flag).lookingAt() || flag.startsWith("--" + backend + "-"))
-                .toList();
-        run(restorer(target.spec()).toAbsolutePath(), "restore", flags, target, started, poll);
+                .forEach(flags::add);
+        run(restorer, "restore", flags, target, started, poll);
     }
 
     /** Rewrites {@code -flag} to {@code --flag}, and {@code --flag value} to {@code --flag=value}. */

@@ -33,6 +33,7 @@ class RestoreSettingsTest {
             new SnapshotFile(directory.resolve("backup.db")).restore(home, 0, _ -> {}, () -> {});
             assertThat(home.directory().resolve("restore.log"))
                     .content()
+                    .contains(" --bump-revision=0 ")
                     .contains(" --backend=my --my-switch --my-level=-1 --consensus=raft in "
                             + home.directory().toRealPath());
         }

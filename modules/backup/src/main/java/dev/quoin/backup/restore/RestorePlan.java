@@ -316,6 +316,30 @@ public record RestorePlan(
     }
 
     /**
+     * Returns the given bump if it compacts every archived revision, and otherwise the smallest multiple of
+     * {@code step} that does. The cluster that a bump creates does not count against it, because some of its members
+     * may already run while the last one is restored.
+     */
+    public long sufficientBump(List<TimelineRange> ranges, long usualId, long bump, long step) {
+        long amount = bump;
+        while (true) {
+            long restored = clusterId(usualId, amount);
+            long highest = ranges.stream()
+                    .filter(range -> range.timeline().clusterId() != restored)
+                    .mapToLong(range -> range.end().revision())
+                    .max()
+                    .orElse(0);
+            // A client that has seen the highest revision resumes at the next one, which must be compacted too.
+            long lost = highest + 1 - point.revision();
+            if (amount > lost) {
+                return amount;
+            }
+            // A running cluster is at most one step above the bump that created it, so do not jump over that bump.
+            amount = Math.max(amount / step + 1, lost / step) * step;
+        }
+    }
+
+    /**
      * Derives the ID of a cluster that is restored to this point. Members that were restored to different points get
      * different cluster IDs, so they reject each other instead of diverging silently.
      */

@@ -136,7 +136,9 @@ public final class HistoryGuard {
         if (history.restored() && mark(history) == mark) {
             return true;
         }
-        refuse(sender.memberId(), "it has another history ID");
+        refuse(
+                sender.memberId(),
+                "it has another history ID: it was restored from another snapshot, or to another revision");
         return false;
     }
 
@@ -216,10 +218,13 @@ public final class HistoryGuard {
             LOG.atError()
                     .addKeyValue("remote-peer-id", Long.toHexString(sender))
                     .addKeyValue("reason", reason)
+                    .addKeyValue("local-revision", store.revision())
                     .log("dropping the messages of a member that has another history, or that cannot prove the same"
                             + " one: if the other members serve the right data, move this member's data directory away"
                             + " and start it with --initial-cluster-state existing; otherwise stop them, move their"
-                            + " data directories away, and restore them from the same snapshot with the same flags");
+                            + " data directories away, and restore them from the same snapshot with the same tool and flags;"
+                            + " by default, quoinutl raises the revision and etcdutl does not, so pass the same"
+                            + " --bump-revision to both");
         }
     }
 }

@@ -46,6 +46,7 @@ final class BackupCommand {
                                 .flags(TargetFlags.flags())
                                 .flags(Flag.bool("dry-run", "shows the point, and only reads its objects"))
                                 .flags(NewCluster.flags())
+                                .flags(BumpFlags.QUOIN.flags())
                                 .flags(NewMember.flags())
                                 .flags(BackendSettings.flags(with.plugins()))
                                 .flags(MemberFlags.encryption()),
@@ -82,24 +83,25 @@ final class BackupCommand {
     private static void restore(BackupInput input) throws IOException {
         ToolArguments given = input.given();
         MemberSettings.apply(input.with(), given, System.getenv());
-        NewCluster cluster = NewCluster.read(given);
+        NewCluster cluster = NewCluster.read(given, BumpFlags.QUOIN);
         boolean dryRun = given.on("dry-run");
         if (cluster.founders().members().size() > 1 && TargetFlags.isRelative(given) && !dryRun) {
             throw new UsageException(
                     "a relative --to-time would select a different point on each member: run with --dry-run, and pass the flags that it prints");
         }
         if (dryRun) {
-            showPlan(input, true);
+            showPlan(input, cluster, true);
             return;
         }
         try (NewMember member = new NewMember(input.with(), cluster.dataDir(), given)) {
-            create(input, showPlan(input, false), cluster, member);
+            create(input, showPlan(input, cluster, false), cluster, member);
         }
         cluster.linkDefaultDirectory(given);
     }
 
-    private static RestorePlan showPlan(BackupInput input, boolean dryRun) throws IOException {
+    private static RestorePlan showPlan(BackupInput input, NewCluster cluster, boolean dryRun) throws IOException {
         RestorePlan plan = input.plan();
+        String bump = checkBump(input, plan, cluster, dryRun);
         Checkpoint base = dryRun ? input.readObjects(plan) : plan.bases().getFirst();
         PrintStream out = input.with().out();
         out.println("point: " + plan.point());
@@ -111,8 +113,37 @@ final class BackupCommand {
                             + " the recorded hashes, which backup verify checks");
         }
         out.println("restore every member with: --timeline " + plan.timeline().name() + " --to-index "
-                + plan.point().index());
+                + plan.point().index() + bump);
         return plan;
+    }
+
+    /**
+     * Checks that the restored revision exceeds the archived ones, which an earlier restore may have raised. The tool
+     * cannot choose a larger amount by itself, because the archive may change before the next member is restored.
+     *
+     * @return the flag that all members need in addition, with a leading space, or an empty string
+     */
+    private static String checkBump(BackupInput input, RestorePlan plan, NewCluster cluster, boolean dryRun)
+            throws IOException {
+        long amount = cluster.bumpRevision();
+        if (amount == 0) {
+            return "";
+        }
+        long needed = plan.sufficientBump(input.allRanges(), cluster.identity().clusterId(), amount, BumpFlags.DEFAULT);
+        if (needed == amount) {
+            return "";
+        }
+        String flag = " --" + BumpFlags.BUMP + " " + needed;
+        String problem = "a bump of " + amount + " does not exceed the archived revisions, so clients could miss"
+                + " events: restore every member with" + flag;
+        if (!BumpFlags.isDefault(input.given())) {
+            input.with().messages().println("Warning: " + problem);
+            return "";
+        }
+        if (!dryRun) {
+            throw new IOException(problem + ", or with --" + BumpFlags.BUMP + " 0 to keep the history in a copy");
+        }
+        return flag;
     }
 
     private static void create(BackupInput input, RestorePlan plan, NewCluster cluster, NewMember member)

@@ -158,10 +158,14 @@ final class BackupInput {
         return sealing;
     }
 
+    List<TimelineRange> allRanges() throws IOException {
+        return TimelineRange.all(objects);
+    }
+
     /** Returns the timeline that the flag names, or else all timelines. */
     List<TimelineRange> ranges() throws IOException {
         String wanted = given.text(TIMELINE);
-        List<TimelineRange> ranges = TimelineRange.all(objects).stream()
+        List<TimelineRange> ranges = allRanges().stream()
                 .filter(range -> wanted.isEmpty() || range.timeline().name().equals(wanted))
                 .toList();
         if (ranges.isEmpty()) {

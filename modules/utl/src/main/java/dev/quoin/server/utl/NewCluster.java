@@ -6,7 +6,6 @@ import dev.quoin.api.consensus.LogSeed;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.backup.restore.RestoredStore;
-import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.etcdformat.Restored;
@@ -14,7 +13,6 @@ import dev.quoin.server.config.DefaultDataDirectory;
 import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.UrlEquality;
 import dev.quoin.server.config.Urls;
-import dev.quoin.server.config.UsageException;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.tool.ToolArguments;
@@ -35,20 +33,11 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
             Flag.string("initial-cluster-token", "etcd-cluster", "the cluster's token"),
             Flag.strings("initial-advertise-peer-urls", "http://localhost:2380", "the member's peer URLs"),
             Flag.string("data-dir", "", "the new data directory; the member's default if not given"),
-            Flag.number("bump-revision", 0, "the amount to add to the revision"),
-            Flag.toggle("mark-compacted", "marks all history as compacted; needs --bump-revision"),
         };
     }
 
-    static NewCluster read(ToolArguments given) {
-        long bumpRevision = given.number("bump-revision");
-        if (bumpRevision < 0) {
-            throw new UsageException(
-                    "invalid value \"" + bumpRevision + "\" for --bump-revision: must not be negative");
-        }
-        if (bumpRevision > 0 != given.on("mark-compacted")) {
-            throw ExitException.badArguments("--mark-compacted required if --revision-bump > 0");
-        }
+    static NewCluster read(ToolArguments given, BumpFlags bump) {
+        long bumpRevision = bump.read(given);
         String name = given.text("name");
         String token = given.text("initial-cluster-token");
         String cluster = given.text("initial-cluster");

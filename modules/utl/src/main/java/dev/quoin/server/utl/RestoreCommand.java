@@ -18,10 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * {@code snapshot restore}: creates a member of a new cluster from a snapshot. Flags, defaults and messages match
- * etcdutl's.
+ * {@code snapshot restore}: creates a member of a new cluster from a snapshot. Flags and messages match etcdutl's. So
+ * do the defaults, except for the {@link BumpFlags} under another name than {@code etcdutl}.
  */
 final class RestoreCommand {
+    private static final BumpFlags BUMP = new BumpFlags(ExitStyle.isEtcds());
+
     private final ToolContext with;
     private final ToolArguments given;
     private final Path file;
@@ -40,6 +42,7 @@ final class RestoreCommand {
                         "FILE --data-dir DIR [--backend NAME] [flags of etcdutl]",
                         "Restores a snapshot file to the data directory of a member of a new cluster.")
                 .flags(NewCluster.flags())
+                .flags(BUMP.flags())
                 .flags(
                         Flag.toggle("skip-hash-check", "accepts a copied database, which has no checksum"),
                         Flag.number("initial-memory-map-size", 0, "has no effect: no bbolt file is mapped"),
@@ -55,7 +58,7 @@ final class RestoreCommand {
 
     private void run() {
         MemberSettings.applyLikeEtcdutl(with, given, System.getenv());
-        NewCluster cluster = NewCluster.read(given);
+        NewCluster cluster = NewCluster.read(given, BUMP);
         if (given.number("initial-memory-map-size") != 0) {
             with.messages().println("--initial-memory-map-size has no effect: no bbolt file is mapped");
         }

@@ -51,7 +51,7 @@ class MemberSettingsTest {
     void backupRestoreTakesTheMemberFromVariables() {
         ToolArguments given = read("backup", "restore");
         MemberSettings.apply(with, given, VARIABLES);
-        assertThat(NewCluster.read(given).dataDir()).isEqualTo(Path.of("/data"));
+        assertThat(NewCluster.read(given, BumpFlags.QUOIN).dataDir()).isEqualTo(Path.of("/data"));
         assertThat(given.text("initial-cluster")).isEqualTo("m1=http://127.0.0.1:1");
         assertThat(given.text("backend")).isEqualTo("lmdb");
         assertThat(given.text("encryption-key-file")).isEqualTo("/keys");
@@ -69,7 +69,7 @@ class MemberSettingsTest {
     void snapshotRestoreTakesOnlyTheFormatFromVariables() {
         ToolArguments given = read("snapshot", "restore", "file");
         MemberSettings.applyLikeEtcdutl(with, given, VARIABLES);
-        assertThat(NewCluster.read(given).dataDir()).isEqualTo(Path.of("default.quoin"));
+        assertThat(NewCluster.read(given, BumpFlags.QUOIN).dataDir()).isEqualTo(Path.of("default.quoin"));
         assertThat(given.text("backend")).isEqualTo("lmdb");
         assertThat(given.text("encryption-key-file")).isEqualTo("/keys");
     }
@@ -165,7 +165,9 @@ class MemberSettingsTest {
             ToolArguments given = read("backup", "restore", flag);
             MemberSettings.apply(with, given, VARIABLES);
             assertThat(given.text("initial-cluster")).as(flag).isEmpty();
-            assertThat(NewCluster.read(given).dataDir()).as(flag).isNotEqualTo(Path.of("/data"));
+            assertThat(NewCluster.read(given, BumpFlags.QUOIN).dataDir())
+                    .as(flag)
+                    .isNotEqualTo(Path.of("/data"));
         }
         ToolArguments given = read("backup", "restore", "--name=m1", "--data-dir=/data/");
         MemberSettings.apply(with, given, VARIABLES);

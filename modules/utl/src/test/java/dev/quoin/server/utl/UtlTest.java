@@ -48,6 +48,8 @@ class UtlTest {
                 "hashkv x --rev 1 --rev 2; --rev may be given only once",
                 "snapshot restore; snapshot restore requires exactly one argument",
                 "snapshot restore x --mark-compacted false --bump-revision 5; --mark-compacted required",
+                "snapshot restore x --mark-compacted --bump-revision 0; --mark-compacted required",
+                "snapshot restore x --bump-revision 9223372036854775807; invalid value",
             })
     void invalidCommandLineGivesOneLineError(String line, String message) {
         assertThatThrownBy(() -> run(line))

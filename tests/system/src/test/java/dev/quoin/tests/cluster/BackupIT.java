@@ -117,7 +117,7 @@ class BackupIT {
             Collections.shuffle(states, random);
             for (State live : states.subList(0, POINTS)) {
                 Path dataDir = directory.resolve("at" + live.revision);
-                try (Node node = archive.restore(dataDir, "--to-revision=" + live.revision)
+                try (Node node = archive.restore(dataDir, "--to-revision=" + live.revision, "--bump-revision=0")
                                 .start();
                         MemberClient client = new MemberClient(node.ports(), Eventually.TIMEOUT)) {
                     assertThat(State.of(client, client.revision())).isEqualTo(live);
@@ -211,7 +211,7 @@ class BackupIT {
     /** Restores the latest point on all three members, with their old names and addresses. */
     private void checkLoss(BackupArchive archive, Members members) {
         for (Member member : members.all()) {
-            List<String> words = new ArrayList<>(List.of("backup", "restore"));
+            List<String> words = new ArrayList<>(List.of("backup", "restore", "--bump-revision=0"));
             words.addAll(member.spec().restoreFlags());
             archive.run("quoinutl", words.toArray(String[]::new)).expectSuccess();
         }

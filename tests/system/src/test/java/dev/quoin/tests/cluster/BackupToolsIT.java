@@ -121,7 +121,7 @@ class BackupToolsIT {
             node.terminate();
         }
         long began = System.nanoTime();
-        NodeSpec restored = archive.restore(directory.resolve("restored"), "--bump-revision=1000", "--mark-compacted");
+        NodeSpec restored = archive.restore(directory.resolve("restored"), "--bump-revision=1000");
         System.out.println("restored " + MEGABYTES + " MiB and " + ENTRIES + " entries in "
                 + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
         try (Node node = restored.flag("--quota-backend-bytes", LARGE_QUOTA).start();
@@ -165,8 +165,13 @@ class BackupToolsIT {
                 .executable()
                 .resolveSibling("quoinutl")
                 .toString();
-        List<String> restore =
-                List.of(tool, "snapshot", "restore", directory + "/point.db", "--data-dir=" + directory + "/copy");
+        List<String> restore = List.of(
+                tool,
+                "snapshot",
+                "restore",
+                directory + "/point.db",
+                "--data-dir=" + directory + "/copy",
+                "--bump-revision=0");
         assertThat(new Command(restore)
                         .run("", Eventually.TIMEOUT)
                         .expectSuccess()

@@ -102,6 +102,31 @@ class MixedRestoreIT {
     }
 
     @Test
+    void refusesEtcdMembersUntilTheyAreRestoredToTheSameRevision() {
+        ServerProgram etcd = etcd();
+        String snapshot = snapshot(etcd, "key");
+        try (Members members = Members.initialMembers(directory, List.of(etcd, etcd, CURRENT))) {
+            Member quoin = members.get(2);
+            List<Member> others = members.all().subList(0, 2);
+            members.all().forEach(member -> restoreWith(snapshot, member, List.of()));
+            members.all().forEach(Member::launch);
+            others.forEach(Member::awaitReady);
+            requireRefusal(quoin);
+            assertThat(quoin.timesLogged("quoinutl raises the revision and etcdutl does not"))
+                    .isPositive();
+
+            members.all().forEach(Member::kill);
+            for (Member member : others) {
+                member.wipe();
+                restoreWith(snapshot, member, List.of("--bump-revision=1000000000", "--mark-compacted"));
+            }
+            members.all().forEach(Member::launch);
+            members.all().forEach(Member::awaitReady);
+            requireOneCluster(members);
+        }
+    }
+
+    @Test
     void refusesTheEtcdClusterFromWhichTheSnapshotWasTaken() {
         ServerProgram etcd = etcd();
         try (Members members =
@@ -232,10 +257,19 @@ class MixedRestoreIT {
         return file;
     }
 
+    /** Keeps the revision, as etcdutl and earlier releases do by default. */
     private static void restore(String snapshot, Member member, String... flags) {
+        List<String> all = new ArrayList<>(List.of(flags));
+        if (member.spec().program().isQuoin()) {
+            all.add("--bump-revision=0");
+        }
+        restoreWith(snapshot, member, all);
+    }
+
+    private static void restoreWith(String snapshot, Member member, List<String> flags) {
         List<String> words = new ArrayList<>(List.of("snapshot", "restore", snapshot));
         words.addAll(member.spec().restoreFlags());
-        words.addAll(List.of(flags));
+        words.addAll(flags);
         run(member.spec().program(), "utl", words);
     }
 

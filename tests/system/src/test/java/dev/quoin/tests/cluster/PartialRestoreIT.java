@@ -74,6 +74,26 @@ class PartialRestoreIT {
     }
 
     @Test
+    void memberThatWasRestoredToAnotherRevisionNeitherVotesNorServes() {
+        String snapshot = snapshot("key");
+        try (Members members = Members.initialMembers(directory, 3)) {
+            members.each(PartialRestoreIT::useRaft);
+            Member odd = members.get(0);
+            List<Member> others = members.all().subList(1, 3);
+            others.forEach(member -> restore(snapshot, member));
+            List<String> words = new ArrayList<>(List.of("snapshot", "restore", snapshot));
+            words.addAll(odd.spec().restoreFlags());
+            run("../compat/bin/etcdutl", words.toArray(String[]::new));
+            members.all().forEach(Member::launch);
+            others.forEach(Member::awaitReady);
+
+            requireRefusal(odd);
+            assertThat(odd.timesLogged("or to another revision")).isPositive();
+            others.forEach(PartialRestoreIT::requireKey);
+        }
+    }
+
+    @Test
     void emptyMajorityDoesNotOverwriteTheRestoredMember() {
         String snapshot = snapshot("key");
         try (Members members = Members.initialMembers(directory, 3)) {

@@ -25,7 +25,14 @@ class MoveMistakesIT {
         refused("unknown argument \"moove\"", 2, "moove");
         refused("usage: quoin utl", 2, "snapshot");
         refused("snapshot restore requires exactly one argument", 2, "snapshot", "restore");
-        refused("--mark-compacted required if --revision-bump > 0", 2, "snapshot", "restore", "x", "--bump-revision=5");
+        refused(
+                "--mark-compacted required if --revision-bump > 0",
+                2,
+                "snapshot",
+                "restore",
+                "x",
+                "--bump-revision=0",
+                "--mark-compacted");
         refused("--from-etcd must be given", 2, "import", "--data-dir=x");
         refused(
                 "invalid value \"2.3\" for --etcd-version",

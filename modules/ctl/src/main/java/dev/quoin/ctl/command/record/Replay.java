@@ -23,6 +23,7 @@ final class Replay {
     private boolean aligned;
     private boolean exact;
     private long skipped;
+    private long lastSkipped;
     private long last;
 
     Replay(Run run, Recording recording, Client client, double speed, int max) {
@@ -47,7 +48,10 @@ final class Replay {
                                 + recording.begin() + ": revisions and hashes are not compared");
             }
             sendAll(state);
-            compareHash();
+            if (!compareHash() && skipped > 0 && findings.count() == 0 && state > lastSkipped) {
+                findings.stop("its start: the target is at revision " + state + ", after the whole recording;"
+                        + " if it was restored from a snapshot, restore it with --bump-revision=0");
+            }
         } catch (RpcException e) {
             throw run.failure(ExitCode.ERROR, "", e);
         } catch (InterruptedException e) {
@@ -66,6 +70,7 @@ final class Replay {
                     next = recording.next()) {
                 if (aligned && next.isIn(state)) {
                     skipped++;
+                    lastSkipped = next.revision();
                     continue;
                 }
                 first = first == 0 ? next.time() : first;
@@ -108,16 +113,17 @@ final class Replay {
         }
     }
 
-    private void compareHash() {
+    /** Returns true if the hash was compared and is equal. */
+    private boolean compareHash() {
         JsonObject end = recording.end();
         if (!exact || findings.stopped() != null) {
-            return;
+            return false;
         }
         if (end == null) {
             run.err().println("Warning: the recording has no end line, so the hash is not compared");
         }
         if (end == null || !end.has("hash")) {
-            return;
+            return false;
         }
         long revision = end.get("revision").getAsLong();
         String recorded = end.get("hash").getAsString();
@@ -125,8 +131,10 @@ final class Replay {
             String now = Integer.toUnsignedString(target.hash(revision).getHash());
             findings.differs("at the end", "the hash", recorded, now);
             run.out().println("hash " + now + " at revision " + revision);
+            return now.equals(recorded);
         } catch (RpcException e) {
             findings.differs("at the end", "the hash", recorded, e.text());
+            return false;
         }
     }
 

@@ -20,7 +20,7 @@ public final class ReplayCommand {
                         + "recorded pace. Compares the responses and the final hash of all keys, "
                         + "and exits with code 1 if anything differs. Requests that the target "
                         + "already includes are skipped, so a recording can follow a restored "
-                        + "snapshot. If the file is -, reads standard input.")
+                        + "snapshot; restore it with --bump-revision=0. If the file is -, reads standard input.")
                 .example("quoinctl --endpoints=127.0.0.1:22379 replay --speed=0 traffic.jsonl")
                 .in(Groups.OVERVIEW)
                 .flags(

@@ -79,6 +79,7 @@ class BigMoveIT {
         utl(
                 "snapshot",
                 "restore",
+                "--bump-revision=0",
                 file.toString(),
                 "--data-dir",
                 folder.resolve("restored").toString());

@@ -86,7 +86,15 @@ class EtcdMoveIT {
         Path file = folder.resolve("snapshot.db");
         List<String> before = snapshot(etcd(folder.resolve("etcd")), file);
         Path restored = folder.resolve("quoin");
-        quoinutl("snapshot", "restore", file.toString(), "--data-dir", restored.toString(), "--backend", backend);
+        quoinutl(
+                "snapshot",
+                "restore",
+                file.toString(),
+                "--bump-revision=0",
+                "--data-dir",
+                restored.toString(),
+                "--backend",
+                backend);
         same(goesOn(quoin(restored, backend)), before);
         if (Peer.findOfServedVersion().isEmpty()) {
             System.out.println("  not compared: what the tools say of a snapshot; " + Peer.tooOld());
@@ -117,7 +125,7 @@ class EtcdMoveIT {
             same(goesOn(etcd(restored)), before);
         }
         Path own = folder.resolve("restored");
-        quoinutl("snapshot", "restore", file.toString(), "--data-dir", own.toString());
+        quoinutl("snapshot", "restore", file.toString(), "--bump-revision=0", "--data-dir", own.toString());
         same(goesOn(quoin(own, "rocksdb")), before);
     }
 

@@ -155,6 +155,7 @@ class RoundTripIT {
                 "restore",
                 etcd.resolve("member/snap/db").toString(),
                 "--skip-hash-check",
+                "--bump-revision=0",
                 "--data-dir=" + restored,
                 "--name=node",
                 "--initial-cluster=node=" + peerUrl,

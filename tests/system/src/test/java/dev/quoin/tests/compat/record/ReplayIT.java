@@ -73,6 +73,28 @@ class ReplayIT {
         }
     }
 
+    @Test
+    void failsIfARestoreHasRaisedTheRevisionBeyondTheRecording() throws Exception {
+        String snapshot = folder.resolve("snapshot.db").toString();
+        Path recording;
+        try (Node source = start(ServerProgram.underTest(), "source")) {
+            quoinctl(source, "snapshot", "save", snapshot).run("", TIMEOUT).expectSuccess();
+            recording = record(source, List.of("--without-values"));
+        }
+        NodeSpec restored = NodeSpec.of(ServerProgram.underTest(), folder.resolve("restored"));
+        String tool = restored.program().executable().resolveSibling("quoinutl").toString();
+        List<String> words = new ArrayList<>(List.of(tool, "snapshot", "restore", snapshot));
+        words.addAll(restored.restoreFlags());
+        new Command(words).run("", TIMEOUT).expectSuccess();
+        try (Node target = restored.start()) {
+            assertThat(quoinctl(target, "replay", recording.toString())
+                            .run("", TIMEOUT)
+                            .toString())
+                    .startsWith("exit code 1")
+                    .contains("--bump-revision=0");
+        }
+    }
+
     private Path record(Node source, List<String> flags) throws Exception {
         List<String> words = new ArrayList<>(List.of("record"));
         words.addAll(flags);

@@ -147,6 +147,7 @@ class EncryptionIT {
         tool(
                         "snapshot",
                         "restore",
+                        "--bump-revision=0",
                         saved.toString(),
                         "--decrypt-with",
                         keys.toString(),
