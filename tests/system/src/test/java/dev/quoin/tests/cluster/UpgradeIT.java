@@ -98,7 +98,8 @@ class UpgradeIT {
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("cases")
     void downgradedMemberReadsItsStore(Path previous, String backend) {
-        Assumptions.assumeTrue(previous.toString().contains("d3492a7b"), "earlier releases need steps to downgrade");
+        Assumptions.assumeTrue(
+                previous.toString().matches(".*(d3492a7b|60597e31).*"), "earlier releases need steps to downgrade");
         try (Members members = Members.initialMembers(directory, SIZE)
                 .each(spec -> spec.flag("--backend", backend))
                 .start()) {

@@ -1,9 +1,12 @@
 package dev.quoin.tests.robustness.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.BackgroundCommand;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
@@ -23,7 +26,7 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>A plain data directory and an encrypted data directory for each backend.
- *   <li>The data of one member of a three-member cluster.
+ *   <li>The data of one member of a three-member cluster, with the log floors of its peers.
  *   <li>A plain backup and an encrypted backup.
  *   <li>The archive of a continuous backup.
  *   <li>A recording.
@@ -113,6 +116,12 @@ final class FixtureWriter {
             Content.write(client);
             note(MEMBER, client);
         }
+        Poll.untilSuccess("the saved floors of both peers", TIMEOUT, () -> {
+            List<String> metrics = Metrics.of(ports.getFirst().client()).lines();
+            return assertThat(metrics)
+                    .filteredOn(line -> line.matches("quoin_peer_durable_index\\{.*} [1-9].*"))
+                    .hasSize(2);
+        });
         nodes.forEach(Node::terminate);
         pack(MEMBER);
     }
