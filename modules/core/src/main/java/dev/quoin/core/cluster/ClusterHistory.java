@@ -92,7 +92,7 @@ public record ClusterHistory(long id, boolean restored, long parent) {
         state.sync();
     }
 
-    private void write(WriteTxn txn) {
+    void write(WriteTxn txn) {
         ByteBuffer row = ByteBuffer.allocate((restored ? 2 : 1) * Long.BYTES).putLong(id);
         if (restored) {
             row.putLong(parent);
