@@ -20,6 +20,7 @@ import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.lease.LeaseWrites;
+import dev.quoin.core.maintenance.CompactionRequests;
 import dev.quoin.core.propose.Envelope;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.KeyRange;
@@ -215,6 +216,9 @@ public final class Operations {
             compacting.accept(upTo);
         }
         txn.compact(upTo);
+        if (CompactionRequests.allowsOrphanRemoval(request)) {
+            txn.allowOrphanRemoval();
+        }
         return CompactionResponse.newBuilder()
                 .setHeader(headers.message(txn.revision()))
                 .build()

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
 public record MemberVersion(String server, String cluster, int rules, int formats, boolean etcd, QuotaReport quota) {
     /**
      * The format level of this release. Level 1 adds log format 3 and the RPC {@code scan-checksum}. Level 2 adds the
-     * sessions of external users. Level 3 adds the lineages and term-bound removals of a shared log.
+     * sessions of external users. Level 3 adds the lineages and term-bound removals of a shared log. Level 4 adds the
+     * removal of orphaned versions by a compaction.
      */
-    public static final int FORMATS = 3;
+    public static final int FORMATS = 4;
 
     /** The cluster version reported before one is agreed. */
     public static final String NOT_DECIDED = "not_decided";

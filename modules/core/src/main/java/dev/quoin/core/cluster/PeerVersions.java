@@ -17,7 +17,7 @@ public final class PeerVersions {
     private volatile Set<Long> presumedEtcd = Set.of();
 
     private volatile boolean mayScan = true;
-    private int commonFormats;
+    private volatile int commonFormats;
 
     /** Creates the state of a member that knows nothing about its peers yet. */
     public PeerVersions() {}
@@ -50,7 +50,6 @@ public final class PeerVersions {
 
     /**
      * Returns the format level that all Quoin members support, or 0 if some member has not reported to this process.
-     * Called by the updating agent.
      */
     public int commonFormats() {
         return commonFormats;

@@ -32,6 +32,7 @@ final class KeyBucket implements BucketSource {
     /** Null until the bucket has been measured. */
     private @Nullable Detached detached;
 
+    private boolean skipsKeys;
     private long rows;
     private long bytes;
     private long largeBytes;
@@ -60,11 +61,12 @@ final class KeyBucket implements BucketSource {
     /** Does a bounded part of the measuring, and returns true if it is complete. */
     boolean measure() {
         if (versions != null && measureVersions(versions)) {
+            skipsKeys = versions.hasSkipped();
             versions.close();
             versions = null;
             sorted.rewind();
             large.rewind();
-            log = new KeyRows(view, sorted, large);
+            log = new KeyRows(view, sorted, large, skipsKeys);
         }
         if (log != null && measureLog(log)) {
             log.close();
@@ -142,7 +144,7 @@ final class KeyBucket implements BucketSource {
     @Override
     public Rows open() {
         large.rewind();
-        return new KeyRows(view, sorted, large);
+        return new KeyRows(view, sorted, large, skipsKeys);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.quoin.core.store.RevisionBump;
 import dev.quoin.core.store.RevisionChanges;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
+import dev.quoin.core.store.VersionScan;
 import dev.quoin.etcd.files.bbolt.Rows;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ final class KeyRows implements Rows {
     private final SequentialIndex sorted;
     private final DetachedVersions large;
     private final Cursor journal;
+    private final long compactedDone;
+    /** True if the scan of the versions has {@linkplain VersionScan#isSkipped skipped} a key. */
+    private final boolean skipsKeys;
 
     private final RevisionChanges changes = new RevisionChanges();
     /**
@@ -35,7 +39,9 @@ final class KeyRows implements Rows {
 
     private long detachedAt;
 
-    KeyRows(StoreView view, SequentialIndex sorted, DetachedVersions large) {
+    KeyRows(StoreView view, SequentialIndex sorted, DetachedVersions large, boolean skipsKeys) {
+        this.skipsKeys = skipsKeys;
+        this.compactedDone = view.compactedDone();
         this.sorted = sorted;
         this.large = large;
         this.view = view;
@@ -60,13 +66,27 @@ final class KeyRows implements Rows {
                     return false;
                 }
                 on = changes.load(journal);
-            } else if (change.deletedPut() == null || change.row().revision() > view.compacted()) {
-                // The condition above skips a superseded version that has been compacted. Quoin still stores the row
-                // that contains such a version, but etcd would have removed the version.
+            } else if (isInBucket(change)) {
                 show(change);
                 return true;
             }
         }
+    }
+
+    /** Returns false for a compacted change that etcd would have removed, although Quoin still stores its row. */
+    private boolean isInBucket(Change change) {
+        long revision = change.row().revision();
+        if (revision > view.compacted()) {
+            return true;
+        }
+        return switch (change.kind()) {
+            // While the previous version exists, etcd needs the deletion to see that the put creates the key. At the
+            // compacted revision, however, etcd's compaction would keep the deletion and remove the put.
+            case EARLIER_DELETION ->
+                !change.row().deletion() && revision > compactedDone && revision < view.compacted();
+            case DELETED_PUT -> false;
+            case LAST -> !skipsKeys || !VersionScan.isSkipped(view, change.row().key());
+        };
     }
 
     private void showBump() {
@@ -79,7 +99,7 @@ final class KeyRows implements Rows {
     private void show(Change change) {
         key = new RevisionKey(change.row().revision(), change.sub(), change.isDeletion());
         current = change;
-        detachedAt = large.positionOf(change.row());
+        detachedAt = change.isStoredVersion() ? large.positionOf(change.row()) : -1;
     }
 
     long sub() {
@@ -88,7 +108,7 @@ final class KeyRows implements Rows {
 
     /** Returns true if the value is in the head or history table, and false if it follows from the revision log. */
     boolean isStoredVersion() {
-        return current != null && !current.row().deletion();
+        return current != null && current.isStoredVersion();
     }
 
     @Override

@@ -54,7 +54,7 @@ final class ChangedKeys implements AutoCloseable {
 
     /**
      * Returns the changed keys in a part of the range, each with the revision of its visible version. That is 0 if the
-     * log shows the key as new. It may still have existed, because etcd can delete and put a key in one revision.
+     * log shows the key as new. It may still have existed, if the store has {@link Orphans}.
      */
     NavigableMap<byte[], Long> within(KeyRange part) {
         byte[] to = part.to();

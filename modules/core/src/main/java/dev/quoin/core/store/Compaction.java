@@ -4,6 +4,8 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Removes compacted versions in small steps, so that other writes can run in between.
@@ -12,6 +14,8 @@ import java.nio.ByteBuffer;
  * superseded, and that version is removed. If the row records a deletion and its revision is below the compacted
  * revision, the deletion itself is removed as well. Steps are idempotent, so a crash costs at most a rescan from the
  * last finished compaction.
+ *
+ * <p>One compaction of a store from an earlier build also scans the history table for {@link Orphans}.
  *
  * <p>A compaction must be faster than the writes, or the history would grow without limit. Steps therefore grow with
  * the number of changes since the previous step.
@@ -41,7 +45,14 @@ public final class Compaction {
     private long generation;
 
     private byte[] position = Keys.EMPTY;
+    /**
+     * Fixed until the compaction is finished. If a later one took over, it would miss the deletions at this revision
+     * that the scan has passed and kept.
+     */
     private long upTo;
+    /** The next row of the history table to check for being an orphan. */
+    private byte[] historyPosition = Keys.EMPTY;
+
     /**
      * True if this scan resumes a compaction that a process exit interrupted. Some versions may then have been removed
      * already. Rows are processed in order, so that ends at the first superseded version that still exists.
@@ -59,6 +70,8 @@ public final class Compaction {
     private void restart() {
         generation = store.generation();
         position = LogRow.lowerBound(Math.max(0, store.compactedDone()));
+        historyPosition = Keys.EMPTY;
+        isUnderWay = false;
         isResumed = isPending();
     }
 
@@ -117,16 +130,27 @@ public final class Compaction {
                 upTo = store.compactedDone();
                 return true;
             }
-            upTo = store.compacted();
+            upTo = isUnderWay ? upTo : store.compacted();
             store.beginRemoval(upTo);
             long changes = store.takeChanges();
             long owedRows = isUnderWay ? (long) (ROWS_PER_CHANGE * changes) : 0;
             long maxRows = Math.clamp(owedRows, rowsPerStep, (long) MAX_GROWTH * rowsPerStep);
+            lastRows = 0;
+            isUnderWay = scanLog(txn, maxRows) || (Orphans.areDue(txn, upTo) && scanHistory(txn, maxRows));
+            if (!isUnderWay) {
+                // The next compaction must scan this compaction's last revision again, because the deletions at that
+                // revision were kept.
+                position = LogRow.lowerBound(upTo);
+                isResumed = false;
+            }
+            return !isUnderWay;
+        }
+
+        /** Processes some rows of the revision log, and returns true if more remain. */
+        private boolean scanLog(WriteTxn txn, long maxRows) {
             try (Cursor rows = txn.cursor(Tables.LOG, position, LogRow.lowerBound(upTo + 1))) {
                 boolean on = rows.first();
-                int keyBytes = 0;
-                int seen = 0;
-                for (; on && seen < maxRows && keyBytes < KEY_BYTES_PER_STEP; seen++) {
+                for (int keyBytes = 0; on && lastRows < maxRows && keyBytes < KEY_BYTES_PER_STEP; lastRows++) {
                     LogRow row = LogRow.read(rows.key(), rows.value());
                     keyBytes += row.key().length;
                     position = Keys.after(Keys.copy(rows.key()));
@@ -134,16 +158,44 @@ public final class Compaction {
                     removeDeletion(txn, row);
                     on = rows.next();
                 }
-                lastRows = seen;
-                isUnderWay = on;
-                if (!on) {
-                    // The next compaction must scan this compaction's last revision again, because the deletions at
-                    // that revision were kept.
-                    position = LogRow.lowerBound(upTo);
-                    isResumed = false;
-                }
-                return !on;
+                return on;
             }
+        }
+
+        /** Removes the orphans among some rows of the history table, and returns true if more rows remain. */
+        private boolean scanHistory(WriteTxn txn, long maxRows) {
+            List<ByteBuffer> compacted = new ArrayList<>();
+            boolean on;
+            try (Cursor rows = txn.cursor(Tables.HISTORY, historyPosition.length == 0 ? null : historyPosition, null)) {
+                on = rows.first();
+                for (long bytes = 0; on && lastRows < maxRows && bytes < KEY_BYTES_PER_STEP; lastRows++) {
+                    byte[] row = Keys.copy(rows.key());
+                    byte[] key = HistoryKey.userKey(ByteBuffer.wrap(row));
+                    bytes += row.length + rows.value().remaining();
+                    if (HistoryKey.revision(rows.key()) > upTo) {
+                        // Skip the retained history, so that writes cannot keep the scan from ending.
+                        historyPosition = HistoryKey.of(key, upTo);
+                        on = rows.seek(historyPosition);
+                        continue;
+                    }
+                    if (rows.value().hasRemaining()) {
+                        compacted.add(ByteBuffer.wrap(row));
+                    }
+                    historyPosition = Keys.after(row);
+                    on = rows.next();
+                }
+            }
+            for (ByteBuffer row : compacted) {
+                byte[] key = HistoryKey.userKey(row);
+                if (!Orphans.isNeededAfter(txn, key, HistoryKey.revision(row), upTo)) {
+                    remove(txn, key, HistoryKey.revision(row), -1);
+                }
+            }
+            if (!on) {
+                Orphans.markAbsent(txn);
+                historyPosition = Keys.EMPTY;
+            }
+            return on;
         }
 
         private void removeBefore(WriteTxn txn, LogRow row) {

@@ -32,6 +32,7 @@ public final class KeyHash {
     private final long revision;
     private final long compacted;
     private final BooleanSupplier stop;
+    private final boolean hidesOrphans;
     private final boolean hasNoLiveKeys;
     private final CombinedCrc crc = new CombinedCrc();
     private final KvRecord fields = new KvRecord();
@@ -48,10 +49,28 @@ public final class KeyHash {
         this.revision = revision;
         this.compacted = view.compacted();
         this.bump = RevisionBump.read(view.backend());
+        this.hidesOrphans = Orphans.areDue(view.backend(), compacted);
+        // etcd counts a revision bump as a live key.
+        this.hasNoLiveKeys = bump == RevisionBump.NONE && !findLiveKey();
+    }
+
+    /** Returns true if a key exists at the revision. etcd overlooks a key that this very revision deleted and put. */
+    private boolean findLiveKey() {
         try (KeyScan scan = view.scan(EVERYTHING, revision)) {
-            // etcd counts a revision bump as a live key.
-            this.hasNoLiveKeys = bump == RevisionBump.NONE && !scan.next();
+            while (scan.next()) {
+                long version = fields.read(scan.record()).modRevision();
+                byte[] key = fields.key();
+                LogRow row = version == revision ? LogRow.find(view.backend(), version, key) : null;
+                if ((row == null || row.earlierDeletion() < 0) && !isHidden(key, version)) {
+                    return true;
+                }
+            }
+            return false;
         }
+    }
+
+    private boolean isHidden(byte[] key, long version) {
+        return hidesOrphans && version <= compacted && !Orphans.isNeededAfter(view.backend(), key, version, compacted);
     }
 
     /**
@@ -92,7 +111,9 @@ public final class KeyHash {
         }
         KeyHash hash = new KeyHash(view, view.checkRevision(requested), stop);
         try (SequentialIndex parts = new SequentialIndex(view.scratch())) {
-            hash.scan(parts);
+            // Members compare hashes at explicit revisions, where earlier builds include the orphans of deleted keys.
+            // The hash of the current revision matches a snapshot file, which omits them.
+            hash.scan(parts, requested == 0);
             parts.rewind();
             hash.addAll(parts);
         }
@@ -100,14 +121,14 @@ public final class KeyHash {
     }
 
     /** Records the CRC and the length of each version, or an empty value if the hash omits the version. */
-    private void scan(SequentialIndex parts) {
+    private void scan(SequentialIndex parts, boolean skipsDeleted) {
         ByteBuffer part = ByteBuffer.allocate(2 * Integer.BYTES);
-        try (VersionScan versions = new VersionScan(view)) {
+        try (VersionScan versions = new VersionScan(view, skipsDeleted)) {
             while (!parts.isFull() && versions.next()) {
                 ByteBuffer record = versions.record();
                 if (versions.revision() <= revision && record.hasRemaining()) {
                     part.clear();
-                    if (versions.revision() > compacted || versions.supersededAt() > visibleAt()) {
+                    if (versions.revision() > compacted || isVisible(versions)) {
                         part.putInt(crc.crcOf(record)).putInt(record.remaining());
                     }
                     parts.add(versions.revision(), versions.key(), part.flip());
@@ -115,6 +136,11 @@ public final class KeyHash {
                 pollStop();
             }
         }
+    }
+
+    private boolean isVisible(VersionScan version) {
+        return version.supersededAt() > visibleAt()
+                && (version.isOnHead() || !isHidden(version.key(), version.revision()));
     }
 
     private void pollStop() {
@@ -157,7 +183,9 @@ public final class KeyHash {
         if (row.revision() > compacted) {
             return true;
         }
-        return !row.deletion() && row.revision() == modRevisionAt(row.key(), visibleAt());
+        return change.isStoredVersion()
+                && row.revision() == modRevisionAt(row.key(), visibleAt())
+                && !isHidden(row.key(), row.revision());
     }
 
     private long modRevisionAt(byte[] key, long atRevision) {
@@ -171,7 +199,7 @@ public final class KeyHash {
         if (deletedPut != null) {
             return deletedPut.record();
         }
-        if (row.deletion()) {
+        if (change.isDeletion()) {
             return KvRecord.encodeTombstone(row.key(), 0);
         }
         ByteBuffer found = view.madeAt(row.key(), row.revision());
@@ -184,7 +212,7 @@ public final class KeyHash {
 
     private void add(Change change, SequentialIndex parts) {
         LogRow row = change.row();
-        ByteBuffer part = row.deletion() ? null : parts.find(row.revision(), row.key());
+        ByteBuffer part = change.isStoredVersion() ? parts.find(row.revision(), row.key()) : null;
         if (part == null && counts(change)) {
             addKey(row.revision(), change.sub(), change.isDeletion());
             crc.append(ByteBuffer.wrap(version(change)));

@@ -11,11 +11,15 @@ import org.jspecify.annotations.Nullable;
 final class KeyRows {
     private static final int ROW_OVERHEAD = 80;
 
-    private final WriteTxn txn;
-    private final BlockCounts counts;
+    private WriteTxn txn;
+    private BlockCounts counts;
     private final TrackedPrefixes prefixes;
     private final KvRecord previous = new KvRecord();
     private long addedBytes;
+    /** The revision of the last deletion. Only a put in that revision needs to look for a deletion of its key. */
+    private long deletedAt;
+
+    private boolean hasEarlierDeletions;
 
     private long revision;
     private int sub;
@@ -26,6 +30,12 @@ final class KeyRows {
         this.txn = txn;
         this.counts = counts;
         this.prefixes = prefixes;
+    }
+
+    /** Continues in another transaction, which may be in the middle of a revision. */
+    void continueIn(WriteTxn next, BlockCounts nextCounts) {
+        txn = next;
+        counts = nextCounts;
     }
 
     /**
@@ -49,8 +59,11 @@ final class KeyRows {
     void set(byte[] record, long version, long lease) {
         byte[] head = before;
         long oldLease = 0;
+        LogRow deletion = head == null && deletedAt == revision ? LogRow.find(txn, revision, key) : null;
         byte[] row;
-        if (head != null) {
+        if (deletion != null) {
+            row = putAfter(deletion);
+        } else if (head != null) {
             oldLease = previous.lease();
             txn.put(Tables.HISTORY, HistoryKey.of(key, previous.modRevision()), head);
             row = LogRow.change(sub, false, previous.modRevision(), head.length);
@@ -69,8 +82,42 @@ final class KeyRows {
         grow(StoreSize.of(key.length, record.length), head == null ? 1 : 0);
     }
 
+    /**
+     * Returns the log row for a key that was deleted and then put in the same revision. The new version takes the place
+     * of the tombstone. The put's row inherits the deletion's link to the previous version, without which no compaction
+     * would remove that version.
+     */
+    private byte[] putAfter(LogRow deletion) {
+        if (deletion.deletedPut() != null) {
+            throw new IllegalArgumentException("revision " + revision + " sets a key twice, expected at most once");
+        }
+        txn.delete(Tables.HISTORY, HistoryKey.of(key, revision));
+        grow(-StoreSize.of(key.length, 0), 0);
+        hasEarlierDeletions = true;
+        return new LogRow(
+                        revision,
+                        key,
+                        sub,
+                        false,
+                        false,
+                        deletion.previous(),
+                        deletion.previousBytes(),
+                        deletion.sub(),
+                        null)
+                .value();
+    }
+
+    /** Raises the store's format if the rows need that. Must not be called during an {@link UnfinishedRevision}. */
+    void markFormat() {
+        if (hasEarlierDeletions) {
+            Store.raiseFormat(txn, Store.FORMAT_WITH_EARLIER_DELETIONS);
+            hasEarlierDeletions = false;
+        }
+    }
+
     /** Deletes the key. */
     void delete() {
+        deletedAt = revision;
         byte[] head = before;
         byte[] row;
         if (head == null) {
@@ -99,18 +146,17 @@ final class KeyRows {
     /**
      * Returns the log row for a key that was put and then deleted in the same revision. The version that was put is
      * visible only to watchers and hashes, so that version is stored inside the deletion's log row. The deletion's row
-     * also inherits the put's link to the previous version of the key.
+     * also inherits the put's link to the previous version of the key, and any deletion before the put.
      */
     private byte[] deletedPut(byte[] head) {
         grow(-StoreSize.of(key.length, head.length), 0);
-        byte[] rowKey = LogRow.key(revision, key);
-        ByteBuffer found = txn.get(Tables.LOG, rowKey);
-        if (found == null) {
+        LogRow set = LogRow.find(txn, revision, key);
+        if (set == null) {
             throw new IllegalStateException("revision " + revision + " put a key but has no revision log row for it");
         }
-        LogRow set = LogRow.read(ByteBuffer.wrap(rowKey), found);
         LogRow.DeletedPut deletedPut = new LogRow.DeletedPut(set.sub(), set.creation(), head);
-        return new LogRow(revision, key, sub, true, false, set.previous(), -1, deletedPut).value();
+        return new LogRow(revision, key, sub, true, false, set.previous(), -1, set.earlierDeletion(), deletedPut)
+                .value();
     }
 
     /** Returns and resets the change in the store's {@linkplain StoreSize size}. */

@@ -43,7 +43,7 @@ public final class RevisionChanges implements AutoCloseable {
     /** Adjacent rows with consecutive positions. */
     private static final class Run {
         final int sub;
-        final boolean deletedPut;
+        final Change.Kind kind;
         /**
          * The run's single row, if that row is kept in memory. Null if the run must be read again from the revision
          * log.
@@ -53,11 +53,11 @@ public final class RevisionChanges implements AutoCloseable {
         final byte[] firstKey;
         int length = 1;
 
-        Run(int sub, boolean deletedPut, LogRow row, boolean buffer) {
-            this.sub = sub;
-            this.deletedPut = deletedPut;
-            this.buffered = buffer ? row : null;
-            this.firstKey = row.key();
+        Run(Change first, boolean buffer) {
+            this.sub = first.sub();
+            this.kind = first.kind();
+            this.buffered = buffer ? first.row() : null;
+            this.firstKey = first.row().key();
         }
     }
 
@@ -94,15 +94,15 @@ public final class RevisionChanges implements AutoCloseable {
             LogRow row = LogRow.read(rows.key(), rows.value());
             bytes += ROW_OVERHEAD + rows.key().remaining() + rows.value().remaining();
             boolean buffer = bytes <= BUFFER_BYTES;
-            LogRow.DeletedPut deletedPut = row.deletedPut();
-            if (deletedPut != null) {
-                runs.add(new Run(deletedPut.sub(), true, row, buffer));
-            }
-            if (last != null && last.buffered == null && last.sub + last.length == row.sub()) {
-                last.length++;
-            } else {
-                last = new Run(row.sub(), false, row, buffer);
-                runs.add(last);
+            for (Change change : row.changes()) {
+                if (change.kind() != Change.Kind.LAST) {
+                    runs.add(new Run(change, buffer));
+                } else if (last != null && last.buffered == null && last.sub + last.length == row.sub()) {
+                    last.length++;
+                } else {
+                    last = new Run(change, buffer);
+                    runs.add(last);
+                }
             }
             on = rows.next();
         } while (on && LogRow.revision(rows.key()) == revision);
@@ -130,7 +130,7 @@ public final class RevisionChanges implements AutoCloseable {
             returned = 0;
             isPositioned = false;
         }
-        return new Change(row, run.deletedPut ? row.deletedPut() : null);
+        return new Change(row, run.kind);
     }
 
     private LogRow read(StoreView view, Run run) {

@@ -1,5 +1,6 @@
 package dev.quoin.core.store;
 
+import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.tuning.Tuning;
@@ -21,7 +22,7 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
     private WriteTxn txn;
     private final KnownBlocks blocks = new KnownBlocks(Tuning.DEFAULT.knownBlocks());
     private BlockCounts counts;
-    private KeyRows keys;
+    private final KeyRows keys;
     private int batchBytes;
     private long revision = Store.FIRST_REVISION;
 
@@ -34,6 +35,7 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
         this.keys = new KeyRows(txn, counts, new TrackedPrefixes());
         StoreMeta.FORMAT.write(txn, Store.FORMAT);
         StoreMeta.COUNTS_VERIFIED.write(txn, 1);
+        Orphans.markAbsent(txn);
     }
 
     /**
@@ -109,7 +111,7 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
             commit(0);
             txn = backend.begin();
             counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
-            keys = new KeyRows(txn, counts, new TrackedPrefixes());
+            keys.continueIn(txn, counts);
             batchBytes = 0;
         }
     }
@@ -145,16 +147,34 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
     /** Writes the final state, and syncs all loaded data to disk. */
     public void finish(End end) {
         long bytes = size + keys.takeAddedBytes();
-        StoreMeta.REVISION.write(txn, end.revision(), bytes, end.compactedDone() == null ? -1 : end.compactedDone());
+        long done = end.compactedDone() == null ? -1 : completeUpTo(end.compactedDone());
+        keys.markFormat();
+        StoreMeta.REVISION.write(txn, end.revision(), bytes, done);
         StoreMeta.TERM.write(txn, end.term());
         if (end.compacted() != null) {
             StoreMeta.COMPACTED.write(txn, end.compacted());
         }
         if (end.compactedDone() != null) {
-            StoreMeta.COMPACTED_DONE.write(txn, end.compactedDone());
+            StoreMeta.COMPACTED_DONE.write(txn, done);
         }
         commit(end.index());
         backend.sync();
+    }
+
+    /**
+     * Returns the revision up to which a compaction that claims to be finished has left no superseded version. A
+     * snapshot of a store with {@link Orphans} has such versions, which the member then compacts again.
+     */
+    private long completeUpTo(long claimed) {
+        try (Cursor rows = txn.cursor(Tables.LOG, null, LogRow.lowerBound(Math.max(0, claimed) + 1))) {
+            for (boolean on = rows.first(); on; on = rows.next()) {
+                LogRow row = LogRow.read(rows.key(), rows.value());
+                if (row.previous() != 0) {
+                    return row.revision() - 1;
+                }
+            }
+        }
+        return claimed;
     }
 
     @Override

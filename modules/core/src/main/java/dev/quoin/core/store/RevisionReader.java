@@ -59,10 +59,9 @@ public final class RevisionReader implements AutoCloseable {
             LogRow row = LogRow.read(rows.key(), rows.value());
             bytes += ROW_BYTES;
             if (wanted.test(row.key())) {
-                if (row.deletedPut() != null) {
-                    bytes += collect(new Change(row, row.deletedPut()), withPrevious, found);
+                for (Change change : row.changes()) {
+                    bytes += collect(change, withPrevious, found);
                 }
-                bytes += collect(new Change(row, null), withPrevious, found);
             }
             on = rows.next();
         }

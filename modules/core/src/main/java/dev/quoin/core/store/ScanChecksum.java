@@ -80,6 +80,9 @@ public final class ScanChecksum {
         // Some versions of etcd remove the deletions at the compacted revision.
         if (row.revision() <= revision && (row.revision() > view.compacted() || !row.deletion())) {
             sum += term(2L * row.sub() + (row.deletion() ? 1 : 0), cursor.key());
+            if (row.earlierDeletion() >= 0 && row.revision() > view.compacted()) {
+                sum += term(2L * row.earlierDeletion() + 1, cursor.key());
+            }
             LogRow.DeletedPut deletedPut = row.deletedPut();
             if (deletedPut != null) {
                 addRecord(ByteBuffer.wrap(deletedPut.record()));

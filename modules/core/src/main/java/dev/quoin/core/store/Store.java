@@ -34,6 +34,12 @@ public final class Store {
      * that release cannot apply entries under the old rules.
      */
     public static final long FORMAT_WITH_RULES = 3;
+    /**
+     * The format version of a store whose revision log may have rows with an {@linkplain LogRow#earlierDeletion earlier
+     * deletion}. It includes {@link #FORMAT_WITH_RULES}. Format 4 marks an {@link UnfinishedRevision}.
+     */
+    static final long FORMAT_WITH_EARLIER_DELETIONS = 5;
+
     /** The revision of a store without changes. */
     public static final long FIRST_REVISION = 1;
 
@@ -113,11 +119,11 @@ public final class Store {
     private void load() {
         try (ReadView view = backend.openView()) {
             long format = StoreMeta.FORMAT.read(view, FORMAT);
-            if (format < FORMAT || format > FORMAT_WITH_RULES) {
+            if (format != FORMAT && format != FORMAT_WITH_RULES && format != FORMAT_WITH_EARLIER_DELETIONS) {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT,
-                        "the data has format " + format + ", but this version reads formats " + FORMAT + " and "
-                                + FORMAT_WITH_RULES,
+                        "the data has format " + format + ", but this version reads formats " + FORMAT + ", "
+                                + FORMAT_WITH_RULES + " and " + FORMAT_WITH_EARLIER_DELETIONS,
                         new ConfigException("the data needs another version of Quoin"));
             }
             reload(view);
@@ -168,13 +174,21 @@ public final class Store {
 
     /** Marks the data so that only releases that know the newer state machine rules can open it. */
     public static void keepFromEarlierVersions(WriteTxn txn) {
-        StoreMeta.FORMAT.write(txn, FORMAT_WITH_RULES);
+        raiseFormat(txn, FORMAT_WITH_RULES);
+    }
+
+    /** Sets the format version, unless the store already has a later one. */
+    static void raiseFormat(WriteTxn txn, long format) {
+        StoreMeta.FORMAT.write(txn, Math.max(format, StoreMeta.FORMAT.read(txn, FORMAT)));
     }
 
     private void markFormat() {
         if (backend.appliedIndex() == 0) {
             try (WriteTxn txn = backend.begin()) {
-                StoreMeta.FORMAT.write(txn, FORMAT);
+                raiseFormat(txn, FORMAT);
+                if (revision == FIRST_REVISION) {
+                    Orphans.markAbsent(txn);
+                }
                 txn.commit(0);
             }
         }

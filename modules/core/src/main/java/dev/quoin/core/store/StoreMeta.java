@@ -18,6 +18,10 @@ enum StoreMeta {
     FORMAT_BEFORE("format_before"),
     /** Present once the {@link BlockCounts} are known to be exact. */
     COUNTS_VERIFIED("counts_verified"),
+    /** A revision that no row that causes {@link Orphans} exceeds, or 0 if there are none. Missing if unknown. */
+    ORPHANS_UP_TO("orphans_up_to"),
+    /** The revision of the compaction that removes the {@link Orphans}. Present until it has done so. */
+    ORPHANS_DUE("orphans_due"),
     /** The term of the last applied entry. */
     TERM("term"),
     /**

@@ -5,9 +5,8 @@ import dev.quoin.core.response.RequestException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ public final class StoreTxn extends StoreView {
 
     private WriteTxn txn;
     private BlockCounts counts;
-    private KeyRows rows;
+    private final KeyRows rows;
 
     /** The revisions of the requests that have ended but are not committed yet. */
     private List<RevisionEvents> revisions = new ArrayList<>();
@@ -51,12 +50,6 @@ public final class StoreTxn extends StoreView {
 
     /** The events of the current request. Empty once the request has been partly committed. */
     private List<Event> events = new ArrayList<>();
-
-    /**
-     * Maps each key to the index of its event in {@link #events}. The key of the first event is not stored, so a key
-     * that is missing from this map has index 0.
-     */
-    private final Map<ByteBuffer, Integer> eventIndexes = new HashMap<>();
 
     private int changes;
     private boolean isLarge;
@@ -163,9 +156,7 @@ public final class StoreTxn extends StoreView {
         long nextRevision = current + 1;
         KvRecord previous = rows.change(nextRevision, changes, key, before);
         // Watchers get the version from before the revision.
-        byte[] beforeRevision = !isLarge && previous != null && previous.modRevision() == nextRevision
-                ? eventOf(key).previous()
-                : before;
+        byte[] beforeRevision = previous != null && previous.modRevision() == nextRevision ? replaced(key) : before;
         rows.delete();
         store.index().add(txn, key, nextRevision, Keys.EMPTY);
         remember(key, null);
@@ -253,21 +244,20 @@ public final class StoreTxn extends StoreView {
         lastHead = head;
     }
 
-    private Event eventOf(byte[] key) {
-        return events.get(eventIndexes.getOrDefault(ByteBuffer.wrap(key), 0));
+    /** Returns the version that a key had before the current request put it, or null. */
+    private byte @Nullable [] replaced(byte[] key) {
+        long previous =
+                Objects.requireNonNull(LogRow.find(txn, current + 1, key)).previous();
+        return previous == 0 ? null : txn.getArray(Tables.HISTORY, HistoryKey.of(key, previous));
     }
 
     private void add(Event event, int recordBytes) {
         requestBytes += KeyRows.heapBytes(event.key(), recordBytes);
         changes++;
         store.changed();
-        if (isLarge) {
-            return;
+        if (!isLarge) {
+            events.add(event);
         }
-        if (!events.isEmpty()) {
-            eventIndexes.put(ByteBuffer.wrap(event.key()), events.size());
-        }
-        events.add(event);
     }
 
     private void commitPartIfFull() {
@@ -278,7 +268,6 @@ public final class StoreTxn extends StoreView {
         if (isFirstPart) {
             isLarge = true;
             events = new ArrayList<>();
-            eventIndexes.clear();
             UnfinishedRevision.mark(txn);
         }
         requestAddedBytes += rows.takeAddedBytes();
@@ -288,7 +277,7 @@ public final class StoreTxn extends StoreView {
         List<RevisionEvents> earlier = store.commitPart(this, index);
         txn = store.backend().begin();
         counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
-        rows = new KeyRows(txn, counts, store.prefixes());
+        rows.continueIn(txn, counts);
         if (isFirstPart) {
             listener.firstPartCommitted(earlier, index);
         }
@@ -305,6 +294,14 @@ public final class StoreTxn extends StoreView {
         compacted = upTo;
     }
 
+    /**
+     * Lets the compaction that was just {@linkplain #compact applied} remove {@link Orphans}. All members must do so at
+     * the same log entry.
+     */
+    public void allowOrphanRemoval() {
+        Orphans.allowRemoval(txn, current, compacted);
+    }
+
     /** Records the term of the last applied entry. */
     public void term(long term) {
         StoreMeta.TERM.write(txn, term);
@@ -319,13 +316,13 @@ public final class StoreTxn extends StoreView {
         if (isLarge) {
             UnfinishedRevision.unmark(txn);
         }
+        rows.markFormat();
         revisions.add(isLarge ? RevisionEvents.large(current) : new RevisionEvents(current, events));
         addedBytes += requestAddedBytes + rows.takeAddedBytes();
         // After a large request, mark the batch as full, so that the batch is committed right away. Committing soon
         // matters because readers take a slower path until the last part of the request is committed.
         batchBytes += isLarge ? partBytes + 1L : requestBytes;
         events = new ArrayList<>();
-        eventIndexes.clear();
         changes = 0;
         isLarge = false;
         requestAddedBytes = 0;

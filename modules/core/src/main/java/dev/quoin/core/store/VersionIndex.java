@@ -142,8 +142,8 @@ final class VersionIndex {
     }
 
     /**
-     * Removes the versions before a compacted deletion, which would otherwise count as current. Compaction misses a
-     * version if one revision deleted it and put the key again, as a transaction from an etcd member can.
+     * Removes the versions before a compacted deletion, which would otherwise count as current. They exist only in a
+     * store with {@link Orphans}.
      */
     void removeOrphans(WriteTxn txn, byte[] key, long deletion) {
         if (followsWrites() && key.length <= MAX_KEY_BYTES) {
@@ -257,7 +257,8 @@ final class VersionIndex {
             put(txn, row, fields.read(value).modRevision(), value);
         } else {
             byte[] key = HistoryKey.userKey(ByteBuffer.wrap(row));
-            // A deletion must not replace a put that followed it in the same revision.
+            // Earlier builds kept the tombstone if a put followed it in the same revision. It must not replace that
+            // put.
             if (key.length > MAX_KEY_BYTES
                     || (value.hasRemaining()
                             ? !hasOnlyOrphans(view, key)

@@ -21,15 +21,56 @@ public final class VersionScan implements AutoCloseable {
     private ByteBuffer record = ByteBuffer.allocate(0);
     private long revision;
     private long supersededAt;
+    private final boolean skipsDeleted;
+    /** True if the current key is deleted, but only {@link Orphans} remain of it. */
+    private boolean isDeleted;
 
-    /** Opens a scan before the first version. */
+    private boolean hasSkipped;
+
+    /** Opens a scan before the first version. It skips the keys that {@link #isSkipped} identifies. */
     public VersionScan(StoreView view) {
+        this(view, true);
+    }
+
+    VersionScan(StoreView view, boolean skipsDeleted) {
+        this.skipsDeleted = skipsDeleted;
         head = view.backend().sweep(Tables.HEAD, null, null);
         history = view.backend().sweep(Tables.HISTORY, null, null);
     }
 
     /** Moves to the next version. Must not be called again after it has returned false. */
     public boolean next() {
+        while (step()) {
+            if (supersededAt == Long.MAX_VALUE) {
+                isDeleted = !isOnHead && record.hasRemaining();
+            }
+            if (!skipsDeleted || !isDeleted) {
+                return true;
+            }
+            hasSkipped = true;
+        }
+        return false;
+    }
+
+    /** Returns true if the scan has skipped a key. */
+    public boolean hasSkipped() {
+        return hasSkipped;
+    }
+
+    /**
+     * Returns true if a key is deleted, and only {@link Orphans} remain of it. In a list of all versions, the key would
+     * seem to exist.
+     */
+    public static boolean isSkipped(StoreView view, byte[] key) {
+        return view.backend().get(Tables.HEAD, key) == null && view.past(key, Long.MAX_VALUE) != null;
+    }
+
+    /** Returns true if the version is in the head table. */
+    boolean isOnHead() {
+        return isOnHead;
+    }
+
+    private boolean step() {
         if (!begun || isOnHead) {
             headKey = (begun ? head.next() : head.first()) ? Keys.copy(head.key()) : null;
         }

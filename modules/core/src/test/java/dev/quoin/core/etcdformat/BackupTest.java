@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
+import dev.quoin.core.store.Compaction;
 import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.OrphansTest;
 import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import java.io.IOException;
@@ -23,6 +26,8 @@ import java.util.HexFormat;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a store survives a round trip through etcd's snapshot format. */
 class BackupTest {
@@ -44,6 +49,35 @@ class BackupTest {
             compare(made.store(), restored(file), seed % 4 == 1, "seed " + seed);
             hashes(made.store(), file, "seed " + seed);
             Files.delete(file);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void orphanOfAnEarlierBuildDoesNotReturnAfterRestore(boolean isPutAgain) throws Exception {
+        Store store = Store.open(RandomStore.backend());
+        OrphansTest.leaveOrphan(store);
+        if (isPutAgain) {
+            StoreTxn txn = store.begin();
+            txn.put(new byte[] {'z'}, Keys.EMPTY, 0, 0, 0);
+            txn.endRequest();
+            txn.compact(txn.revision());
+            store.commit(txn, 10);
+        }
+        finishCompaction(store);
+        assertThat(rows(store, Tables.HISTORY)).hasSize(1);
+        Path file = directory.resolve("snapshot");
+        write(store, file);
+        Store restored = restored(file);
+        finishCompaction(restored);
+        assertThat(rows(restored, Tables.HEAD)).isEqualTo(rows(store, Tables.HEAD));
+        assertThat(rows(restored, Tables.HISTORY)).isEmpty();
+    }
+
+    private static void finishCompaction(Store store) {
+        Compaction compaction = new Compaction(store, 10, new TestClock());
+        while (compaction.isPending()) {
+            compaction.step();
         }
     }
 
@@ -90,6 +124,11 @@ class BackupTest {
                 if (table == Tables.META) {
                     // A restored store has no space to reclaim.
                     expected.remove(HexFormat.of().formatHex("peak".getBytes(UTF_8)));
+                    if (compacted) {
+                        // The rows that needed a later format may have been compacted.
+                        String format = HexFormat.of().formatHex("format".getBytes(UTF_8));
+                        expected.put(format, rows(after, table).get(format));
+                    }
                 }
                 assertThat(rows(after, table)).as("%s %s", seed, table.name()).isEqualTo(expected);
             }

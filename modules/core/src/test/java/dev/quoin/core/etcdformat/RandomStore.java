@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A store with a random history of puts, deletions, leases and compactions. Some revisions put a key and then delete
- * it.
+ * A store with a random history of puts, deletions, leases and compactions. Some revisions change a key several times,
+ * in every order that etcd allows.
  */
 final class RandomStore {
     private final Random random;
@@ -75,6 +75,15 @@ final class RandomStore {
             case 3 -> {
                 for (int i = random.nextInt(20); i >= 0; i--) {
                     txn.delete(key(i));
+                }
+            }
+            case 4 -> {
+                byte[] key = key();
+                txn.delete(random.nextBoolean() ? key : key());
+                txn.delete(key);
+                put(txn, key);
+                if (random.nextInt(3) == 0) {
+                    txn.delete(key);
                 }
             }
             default -> put(txn, key());

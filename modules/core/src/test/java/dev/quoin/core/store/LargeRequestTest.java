@@ -153,6 +153,8 @@ class LargeRequestTest {
             txn.delete(new KeyRange(key(3000), key(4000), false), deleted);
             put(txn, key(2000), 5, 0);
             made.add("put " + text(key(2000)));
+            put(txn, key(3500), 5, 0);
+            made.add("put " + text(key(3500)));
             txn.delete(new KeyRange(key(1000), key(1500), false), deleted);
             txn.delete(ALL, deleted);
         });
@@ -171,7 +173,7 @@ class LargeRequestTest {
                 }
             }
         }
-        assertThat(read).hasSize(keys + 1).isEqualTo(made);
+        assertThat(read).hasSize(keys + 3).isEqualTo(made);
     }
 
     private ObservedBackend crashBeforeLastPartOfDeletion() {
@@ -196,10 +198,13 @@ class LargeRequestTest {
         store.commit(txn, index);
     }
 
-    /** Puts keys, and then deletes ranges or a lease's keys, which may include the keys just put. */
+    /**
+     * Deletes a range, puts keys, and then deletes ranges or a lease's keys. All three steps may change the same keys.
+     */
     private static Consumer<StoreTxn> request(int seed, int number) {
         return txn -> {
             Random random = new Random(1000L * seed + number);
+            txn.delete(new KeyRange(key(random.nextInt(KEYS)), key(random.nextInt(KEYS)), false), record -> {});
             random.ints(0, KEYS)
                     .distinct()
                     .limit(random.nextInt(KEYS / 2))

@@ -110,6 +110,9 @@ class PrefixUsageTest {
     /** Applies a request that may be large and may delete what it has put, and advances the compaction. */
     private void change(Random random) {
         StoreTxn txn = store.begin();
+        if (random.nextInt(4) == 0) {
+            txn.delete(KeyRange.ofPrefix(key(random)), deleted -> {});
+        }
         List<byte[]> written = new ArrayList<>();
         for (int i = random.nextInt(8); i > 0; i--) {
             byte[] key = key(random);

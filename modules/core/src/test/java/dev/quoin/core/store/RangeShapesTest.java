@@ -177,10 +177,9 @@ class RangeShapesTest {
         assertThat(Store.open(backend, INDEXED).needsIndexing()).isTrue();
     }
 
-    /** An etcd member can log a transaction that deletes a key and puts it again. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void keyThatOneRevisionDeletedAndPutStaysDeleted(boolean isRebuilt) {
+    void indexOmitsOrphans(boolean isRebuilt) {
         fill();
         byte[] key = {'z'};
         apply(txn -> txn.put(key, key, 0, 1, 0));
@@ -188,6 +187,7 @@ class RangeShapesTest {
             txn.delete(key);
             txn.put(key, key, 0, 1, 0);
         });
+        OrphansTest.loseLinks(store);
         apply(txn -> txn.delete(key));
         apply(txn -> txn.put(new byte[] {'a'}, key, 0, 1, 0));
         reopen(isRebuilt ? UNINDEXED : INDEXED);
@@ -286,6 +286,10 @@ class RangeShapesTest {
                 .distinct()
                 .toList()) {
             int choice = random.nextInt(10);
+            if (random.nextInt(10) == 0) {
+                txn.delete(key.toByteArray());
+                head.remove(key);
+            }
             if (choice > 0) {
                 byte[] value = value();
                 txn.put(key.toByteArray(), value, 0, value.length, choice % 2);

@@ -70,7 +70,7 @@ class ScanChecksumTest {
         assertThat(checksum(store.revision())).isEqualTo(intact);
     }
 
-    /** Applies requests of up to 3 changes. Some put a key and then delete it. */
+    /** Applies requests of up to 3 changes. Some change a key several times. */
     private void write(int requests) {
         for (int i = 0; i < requests; i++) {
             StoreTxn txn = store.begin();
@@ -78,6 +78,9 @@ class ScanChecksumTest {
             for (int key = first + random.nextInt(3); key >= first; key--) {
                 byte[] name = ("key\0" + key).getBytes(UTF_8);
                 byte[] value = ("value" + random.nextInt()).getBytes(UTF_8);
+                if (random.nextInt(6) == 0) {
+                    txn.delete(name);
+                }
                 if (key == first || random.nextInt(4) != 0) {
                     txn.put(name, value, 0, value.length, 0);
                 }

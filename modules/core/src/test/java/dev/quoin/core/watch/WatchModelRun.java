@@ -134,23 +134,41 @@ final class WatchModelRun {
         publish(revisions);
     }
 
+    /** Changes a key in one of the orders that etcd allows: at most one put, with a deletion before and after it. */
     private void change(StoreTxn txn, String key, long revision, List<Event> events) {
         KeyValue before = alive.get(key);
-        Event.Builder event = Event.newBuilder();
-        if (before != null) {
-            event.setPrevKv(before);
+        int dice = random.nextInt(12);
+        if (dice < 5) {
+            delete(txn, key, revision, before, events);
         }
-        if (random.nextInt(4) == 0) {
-            WatchFixture.delete(txn, key);
-            if (alive.remove(key) != null) {
-                KeyValue gone = KeyValue.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setModRevision(revision)
-                        .build();
-                events.add(event.setType(Event.EventType.DELETE).setKv(gone).build());
-            }
-            return;
+        if (dice >= 3) {
+            put(txn, key, revision, events);
         }
+        if (dice == 4 || dice == 5) {
+            delete(txn, key, revision, before, events);
+        }
+    }
+
+    private void delete(StoreTxn txn, String key, long revision, KeyValue beforeRevision, List<Event> events) {
+        WatchFixture.delete(txn, key);
+        if (alive.remove(key) != null) {
+            KeyValue gone = KeyValue.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .setModRevision(revision)
+                    .build();
+            events.add(event(beforeRevision)
+                    .setType(Event.EventType.DELETE)
+                    .setKv(gone)
+                    .build());
+        }
+    }
+
+    private static Event.Builder event(KeyValue previous) {
+        return previous == null ? Event.newBuilder() : Event.newBuilder().setPrevKv(previous);
+    }
+
+    private void put(StoreTxn txn, String key, long revision, List<Event> events) {
+        KeyValue before = alive.get(key);
         String value = "v".repeat(random.nextInt(10) == 0 ? random.nextInt(2000) : random.nextInt(20));
         WatchFixture.put(txn, key, value);
         KeyValue now = KeyValue.newBuilder()
@@ -161,7 +179,7 @@ final class WatchModelRun {
                 .setValue(ByteString.copyFromUtf8(value))
                 .build();
         alive.put(key, now);
-        events.add(event.setKv(now).build());
+        events.add(event(before).setKv(now).build());
     }
 
     /**

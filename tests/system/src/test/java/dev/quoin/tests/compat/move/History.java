@@ -12,39 +12,48 @@ import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
+import dev.quoin.protocol.rpc.TxnResponse;
 import dev.quoin.tests.harness.ApiClient;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Generates a history from a seed: puts, deletes, transactions, leases, a compaction and an alarm. */
-final class History {
+public final class History {
     private static final int KEYS = 60;
     private static final int LEASES = 5;
 
     private final ApiClient client;
     private final SplittableRandom random;
     private final boolean changesTwice;
+    /** The revisions that may delete and then put a key. etcd loses that key if it compacts at such a revision. */
+    private final Set<Long> replacements = new HashSet<>();
 
     /**
      * Creates a generator. {@code changesTwice} is true if the server, like etcd, accepts a transaction that puts and
      * deletes the same key.
      */
-    History(ApiClient client, long seed, boolean changesTwice) {
+    public History(ApiClient client, long seed, boolean changesTwice) {
         this.changesTwice = changesTwice;
         this.client = client;
         this.random = new SplittableRandom(seed);
     }
 
-    void make(int requests) {
+    public void make(int requests) {
         for (int i = 1; i <= LEASES; i++) {
             call(
                     EtcdMethods.LEASE_GRANT,
                     LeaseGrantRequest.newBuilder().setID(i).setTTL(6000L * i).build());
         }
         changes(requests);
+        long compacted = requests / 2;
+        while (replacements.contains(compacted)) {
+            compacted--;
+        }
         call(
                 EtcdMethods.KV_COMPACT,
                 CompactionRequest.newBuilder()
-                        .setRevision(requests / 2)
+                        .setRevision(compacted)
                         .setPhysical(true)
                         .build());
         call(
@@ -69,6 +78,11 @@ final class History {
     }
 
     private void change() {
+        if (changesTwice && random.nextInt(10) == 0) {
+            TxnResponse response = client.call(EtcdMethods.KV_TXN, replacement(), TxnResponse.class);
+            replacements.add(response.getHeader().getRevision());
+            return;
+        }
         switch (random.nextInt(8)) {
             case 0 -> call(EtcdMethods.KV_DELETE_RANGE, delete(1));
             case 1 -> call(EtcdMethods.KV_DELETE_RANGE, delete(4));
@@ -124,6 +138,30 @@ final class History {
                                 .setKey(key(KEYS + random.nextInt(5)))
                                 .setValue(put.getValue())))
                 .build();
+    }
+
+    /**
+     * Returns a transaction that deletes all keys from some key on, puts some of them, and may delete some again. etcd
+     * does not check a range without an end for duplicate keys.
+     */
+    private TxnRequest replacement() {
+        int first = random.nextInt(6) == 0 ? 5 : KEYS - 1 - random.nextInt(20);
+        TxnRequest.Builder txn = TxnRequest.newBuilder().addSuccess(deleteFrom(first));
+        random.ints(5, first, KEYS)
+                .distinct()
+                .forEach(number -> txn.addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(put(random.nextInt(2)).toBuilder().setKey(key(number)))));
+        if (random.nextInt(3) == 0) {
+            txn.addSuccess(deleteFrom(random.nextInt(first, KEYS)));
+        }
+        return txn.build();
+    }
+
+    private static RequestOp.Builder deleteFrom(int number) {
+        return RequestOp.newBuilder()
+                .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(key(number))
+                        .setRangeEnd(ByteString.copyFrom(new byte[] {0})));
     }
 
     private static RequestOp.Builder nested(RequestOp.Builder op) {

@@ -2,6 +2,7 @@ package dev.quoin.tests.compat.move;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.rpc.AlarmRequest;
 import dev.quoin.protocol.rpc.AlarmResponse;
 import dev.quoin.protocol.rpc.HashKVRequest;
@@ -13,21 +14,24 @@ import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
+import dev.quoin.protocol.rpc.WatchRequest;
+import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.ApiStream;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Captures a server's client-visible state as text: all keys at every revision, hashes, leases with their keys, and
- * alarms.
+ * Captures a server's client-visible state as text: all keys at every revision, events, hashes, leases with their keys,
+ * and alarms.
  */
-final class Observed {
+public final class Observed {
     private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[] {0});
-    private static final int HASHED_EVERY = 20;
 
     private Observed() {}
 
-    static List<String> of(ApiClient client) {
+    public static List<String> of(ApiClient client) {
         List<String> lines = new ArrayList<>();
         long last = client.call(
                         EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance(), HashKVResponse.class)
@@ -39,11 +43,12 @@ final class Observed {
             keys(client, revision, lines);
             // Skip the compacted revision. Until etcd restarts, it returns a cached hash for that revision. The cached
             // hash still includes the versions that the compaction removed.
-            if (revision > now.getCompactRevision() && (revision % HASHED_EVERY == 0 || revision == last)) {
+            if (revision > now.getCompactRevision()) {
                 lines.add("hash at " + revision + ": "
                         + Integer.toUnsignedString(hash(client, revision).getHash()));
             }
         }
+        events(client, Math.max(1, now.getCompactRevision()) + 1, last, lines);
         leases(client, lines);
         AlarmRequest alarms = AlarmRequest.getDefaultInstance();
         client.call(EtcdMethods.MAINTENANCE_ALARM, alarms, AlarmResponse.class)
@@ -75,6 +80,26 @@ final class Observed {
                 .forEach(kv -> lines.add(kv.getKey().toStringUtf8() + " " + kv.getCreateRevision() + " "
                         + kv.getModRevision() + " " + kv.getVersion() + " " + kv.getLease() + " "
                         + kv.getValue().hashCode()));
+    }
+
+    private static void events(ApiClient client, long from, long last, List<String> lines) {
+        try (ApiStream watch = client.open(EtcdMethods.WATCH)) {
+            watch.send(WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.newBuilder()
+                            .setKey(EVERYTHING)
+                            .setRangeEnd(EVERYTHING)
+                            .setStartRevision(from)
+                            .setPrevKv(true))
+                    .build());
+            for (long seen = from - 1; seen < last; ) {
+                for (Event event : watch.next(WatchResponse.class).getEventsList()) {
+                    seen = event.getKv().getModRevision();
+                    lines.add(event.getType() + " " + event.getKv().getKey().toStringUtf8() + " at " + seen + " after "
+                            + event.getPrevKv().getModRevision() + ": "
+                            + event.toByteString().hashCode());
+                }
+            }
+        }
     }
 
     private static void leases(ApiClient client, List<String> lines) {
