@@ -8,9 +8,8 @@ import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.cluster.AlarmGate;
 import dev.quoin.core.cluster.Alarms;
-import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.cluster.ClusterTable;
-import dev.quoin.core.cluster.DirectoryIdField;
+import dev.quoin.core.cluster.MemberAttributes;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.kv.KeyWrites;
 import dev.quoin.core.kv.KvCounts;
@@ -45,7 +44,6 @@ import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import dev.quoin.protocol.rpc.LeaseRevokeRequest;
 import dev.quoin.protocol.rpc.LeaseRevokeResponse;
-import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
@@ -262,25 +260,7 @@ public final class Operations {
     }
 
     private static byte[] setAttributes(StoreTxn txn, ClusterMemberAttrSetRequest request) {
-        long id = request.getMemberID();
-        Member member = ClusterTable.member(txn.backend(), id);
-        long known = ClusterTable.directoryId(txn.backend(), id);
-        long directoryId = DirectoryIdField.of(request);
-        if (member != null && known != 0 && known != directoryId) {
-            LOG.warn("ignoring attributes of member {}: its data directory ID has changed", Long.toHexString(id));
-        } else if (member != null) {
-            if (directoryId != 0) {
-                ClusterHistory.pin(txn.tables());
-                ClusterTable.directoryId(txn.tables(), id, directoryId);
-            }
-            ClusterTable.put(
-                    txn.tables(),
-                    member.toBuilder()
-                            .setName(request.getMemberAttributes().getName())
-                            .clearClientURLs()
-                            .addAllClientURLs(request.getMemberAttributes().getClientUrlsList())
-                            .build());
-        }
+        MemberAttributes.apply(txn.tables(), request);
         return Keys.EMPTY;
     }
 

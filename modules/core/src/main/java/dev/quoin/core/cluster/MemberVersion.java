@@ -69,11 +69,11 @@ public record MemberVersion(String server, String cluster, int rules, int format
     }
 
     /**
-     * Returns true if the member runs etcd and its cluster version is below the agreed one. This happens after an etcd
-     * member has installed a snapshot from Quoin.
+     * Returns true if the member's cluster version is below the agreed one. An export, or a snapshot for etcd, lowers
+     * it.
      */
     public boolean isBehind(@Nullable String agreed) {
-        return etcd && agreed != null && !cluster.equals(NOT_DECIDED) && ClusterVersion.isAbove(agreed, cluster);
+        return agreed != null && !cluster.equals(NOT_DECIDED) && ClusterVersion.isAbove(agreed, cluster);
     }
 
     /**

@@ -15,6 +15,8 @@ import java.util.List;
  *
  * <ul>
  *   <li>{@code ClusterMemberAttrSetRequest}, fixed64: the member's data directory ID
+ *   <li>{@code Attributes} of a member, string: its {@code SharedIds}
+ *   <li>{@code Metadata} of an exported WAL, fixed64: the member's data directory ID
  *   <li>{@code ClusterVersionSetRequest}, varint: the rules that the state machine adopts
  *   <li>{@code AlarmRequest}, varint: present if a member raised the alarm automatically
  *   <li>{@code CompactionRequest}, varint: present if all members can remove orphaned versions
