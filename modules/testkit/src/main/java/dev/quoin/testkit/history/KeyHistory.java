@@ -31,6 +31,12 @@ final class KeyHistory {
         old.clear();
     }
 
+    /** Discards all history, and raises the revision without a change. */
+    void skip(long amount) {
+        forget(revision());
+        oldest += amount;
+    }
+
     private void forgetBefore(Change change) {
         long firstKept = change.deletion() ? change.revision() + 1 : change.revision();
         versions.computeIfPresent(change.key(), (key, all) -> {

@@ -96,6 +96,11 @@ public final class Ledger {
         lastTerm = 0;
     }
 
+    /** Records that a restore has raised the revision by a positive amount, and marked the new revision compacted. */
+    public void bumpRevision(long amount) {
+        store.bumpRevision(amount);
+    }
+
     /**
      * Records that a member has applied a membership change.
      *

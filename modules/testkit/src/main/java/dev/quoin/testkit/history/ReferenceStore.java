@@ -73,6 +73,12 @@ public final class ReferenceStore {
         keys.forget(revision);
     }
 
+    /** Raises the revision, and marks the new one compacted. */
+    void bumpRevision(long amount) {
+        keys.skip(amount);
+        compacted = revision();
+    }
+
     /** Returns the users and roles. */
     public ReferenceAuth auth() {
         return auth;
