@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedDataIT {
     private static final Path RELEASES = Path.of("src/test/resources/released").toAbsolutePath();
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final String KEEP_HISTORY = "--bump-revision=0";
 
     @TempDir
     Path directory;
@@ -67,6 +68,7 @@ class ReleasedDataIT {
                                         "snapshot",
                                         "restore",
                                         backup.toString(),
+                                        KEEP_HISTORY,
                                         "--data-dir=" + restored),
                                 keys)
                         .toList())
@@ -88,7 +90,7 @@ class ReleasedDataIT {
         new Command(List.of(tool("quoinutl"), "backup", "verify", url))
                 .run("", TIMEOUT)
                 .expectSuccess();
-        new Command(List.of(tool("quoinutl"), "backup", "restore", url, "--data-dir=" + restored))
+        new Command(List.of(tool("quoinutl"), "backup", "restore", url, KEEP_HISTORY, "--data-dir=" + restored))
                 .run("", TIMEOUT)
                 .expectSuccess();
         String hash = Files.readString(packed.resolveSibling(FixtureWriter.ARCHIVE + ".hash"));

@@ -16,8 +16,6 @@ import java.util.Optional;
 
 /** The operator's procedures and mistakes after all volumes were lost. The reference store is frozen. */
 final class Disaster {
-    private static final List<String> BUMP = List.of("--bump-revision=1000000000", "--mark-compacted");
-
     /** The time in which a member may or may not upload. A cluster with another history is entitled to refuse. */
     private static final Duration UPLOAD_TIME = Duration.ofSeconds(15);
 
@@ -185,7 +183,6 @@ final class Disaster {
     private List<String> restoreArguments(List<String> source, Member member) {
         List<String> arguments = new ArrayList<>(source);
         arguments.addAll(cluster.restoreFlags(member));
-        arguments.addAll(BUMP);
         return arguments;
     }
 
