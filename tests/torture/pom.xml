@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>dev.quoin</groupId>
+      <artifactId>quoin-etcd-files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quoin</groupId>
       <!-- Only for build order: the tests run the assembled distribution as a black box. -->
       <artifactId>quoin-distribution</artifactId>
       <type>pom</type>

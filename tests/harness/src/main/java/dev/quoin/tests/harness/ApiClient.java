@@ -61,6 +61,11 @@ public final class ApiClient implements AutoCloseable {
         this(builder(ports).sslContext(tls), timeout, null);
     }
 
+    /** Connects over TLS to a host for which the server certificate is valid. */
+    public ApiClient(String host, Ports ports, Duration timeout, SslContext tls) {
+        this(builder(host, ports).sslContext(tls), timeout, null);
+    }
+
     private ApiClient(NettyChannelBuilder builder, Duration timeout, @Nullable EventLoopGroup ownLoop) {
         this.timeout = timeout;
         this.ownLoop = ownLoop;

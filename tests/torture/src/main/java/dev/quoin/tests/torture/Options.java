@@ -1,5 +1,6 @@
 package dev.quoin.tests.torture;
 
+import dev.quoin.tests.torture.cluster.Origin;
 import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Drill;
 import dev.quoin.tests.torture.fault.Fault;
@@ -75,6 +76,14 @@ final class Options {
 
     @Option(names = "--members", paramLabel = "N", description = "Number of members: 1, 3 or 5" + DEFAULT)
     int members = 3;
+
+    @Option(
+            names = "--origin",
+            paramLabel = "NAME",
+            description = "How the cluster begins: ${COMPLETION-CANDIDATES}. Also compares the members' replicated"
+                    + " state (default: founded, without that comparison).")
+    @Nullable
+    Origin origin;
 
     @Option(
             names = "--replicas",
@@ -156,7 +165,7 @@ final class Options {
     @Option(names = "--encrypted", description = "Encrypts the members' data.")
     boolean encrypted;
 
-    @Option(names = "--tls", description = "Enables mutual TLS and authentication. Needs drills.")
+    @Option(names = "--tls", description = "Enables mutual TLS, and in drills also authentication.")
     boolean tls;
 
     @Option(
@@ -168,7 +177,8 @@ final class Options {
     @Option(
             names = "--upgrade-from",
             paramLabel = "DIR",
-            description = "Earlier distribution. Members start with it, and the first rounds upgrade them.")
+            description = "Earlier distribution. Members start with it, and the first rounds or --origin upgraded"
+                    + " upgrade them.")
     @Nullable
     Path previous;
 
@@ -278,6 +288,7 @@ final class Options {
                 .registerConverter(Duration.class, Options::duration)
                 .registerConverter(Fault.class, name -> constant(Fault.values(), name))
                 .registerConverter(Setup.Topology.class, name -> constant(Setup.Topology.values(), name))
+                .registerConverter(Origin.class, name -> constant(Origin.values(), name))
                 .registerConverter(Drill.class, name -> constant(Drill.values(), name))
                 .registerConverter(PlantedBug.class, name -> constant(PlantedBug.values(), name))
                 .registerConverter(Workload.class, name -> constant(Workload.values(), name));
@@ -301,8 +312,9 @@ final class Options {
         require(!noFaults || faults.isEmpty(), "--faults and --no-faults exclude each other");
         require(withoutFaults.isEmpty() || faults.isEmpty(), "--faults and --without-faults exclude each other");
         require(!allDrills || drills.isEmpty(), "--drills and --all-drills exclude each other");
-        require(!tls || hasDrills(), "--tls needs --drills or --all-drills");
+        require(!tls || !etcdValidator, "--tls and --etcd-validator exclude each other");
         require(logServer == null || log() != Setup.Log.RAFT, "--log-server needs --log with a shared log");
+        validateOrigin();
         validateFeatures(given);
         validatePostgres(given);
         if (hasDrills()) {
@@ -330,6 +342,20 @@ final class Options {
         Stream.concat(Stream.of(distribution), Stream.ofNullable(previous))
                 .forEach(home -> require(
                         Files.isExecutable(home.resolve("bin/quoin")), "no bin/quoin in " + home.toAbsolutePath()));
+    }
+
+    private void validateOrigin() {
+        if (origin == null) {
+            return;
+        }
+        require(log() == Setup.Log.RAFT, "--origin needs --log raft");
+        require(
+                !(hasDrills() || etcdValidator || etcdMembers > 0 || oneWayDialing),
+                "--origin excludes drills, --etcd-validator, --etcd-members and --one-way-dialing");
+        require(origin != Origin.UPGRADED || previous != null, "--origin upgraded needs --upgrade-from");
+        require(
+                origin == Origin.UPGRADED || previous == null,
+                "--origin " + origin + " and --upgrade-from exclude each other");
     }
 
     private void validatePostgres(ParseResult given) {

@@ -3,6 +3,7 @@ package dev.quoin.tests.torture;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Programs;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
+import dev.quoin.tests.torture.cluster.Origin;
 import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Drill;
 import dev.quoin.tests.torture.fault.Fault;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -58,7 +60,7 @@ final class Plan {
             String program = options.postgres.name().toLowerCase(Locale.ROOT);
             Options.require(Programs.onPath(program).isPresent(), program + " is not on the PATH");
         }
-        etcd = options.etcdMembers == 0
+        etcd = options.etcdMembers == 0 && options.origin != Origin.MIGRATED
                 ? null
                 : Peer.findNewest().orElseThrow(() -> new IllegalArgumentException(Peer.missing()));
         Options.require(options.replicas == 0 || !hasOldEtcd(), "--replicas with --etcd-members needs etcd 3.7");
@@ -111,10 +113,11 @@ final class Plan {
                 directory,
                 options.distribution,
                 options.previous,
+                Objects.requireNonNullElse(options.origin, Origin.FOUNDED),
                 options.members,
                 options.replicas,
                 etcd,
-                options.etcdMembers,
+                options.origin == Origin.MIGRATED ? options.members : options.etcdMembers,
                 options.auth,
                 options.backends,
                 options.log(),
@@ -132,7 +135,7 @@ final class Plan {
     }
 
     private boolean hasOldEtcd() {
-        return etcd != null && !etcd.isOfServedVersion();
+        return options.etcdMembers > 0 && etcd != null && !etcd.isOfServedVersion();
     }
 
     private boolean needs(Fault.Need... needs) {
@@ -153,7 +156,7 @@ final class Plan {
             // A joining member must dial another one, which the first machine cannot.
             return Optional.of("a run without --one-way-dialing");
         }
-        if (etcd != null && fault == Fault.FULL_DISK) {
+        if (options.etcdMembers > 0 && fault == Fault.FULL_DISK) {
             // etcd exits if its disk is full.
             return Optional.of("a run without --etcd-members");
         }
@@ -175,7 +178,7 @@ final class Plan {
         Optional<String> noServer = unless(options.logServer != null, "--log-server");
         return switch (need) {
             case NOTHING -> Optional.empty();
-            case PREVIOUS_VERSION -> unless(options.previous != null, "--upgrade-from");
+            case PREVIOUS_VERSION -> unless(upgradesUnderFaults(), "--upgrade-from, without --origin");
             case POWER_SWITCH -> noVolumes.or(() -> noNetwork);
             case LINKS -> postgres || noServer.isEmpty() ? noNetwork : noPeers.or(() -> noNetwork);
             case PEER_LINKS -> noPeers.or(() -> noNetwork);
@@ -193,6 +196,8 @@ final class Plan {
                         .or(() -> noPeers);
             case RAFT_PEERS -> noPeers.or(this::missingForStaleData);
             case RAFT_PEER_LINKS -> noPeers.or(this::missingForStaleData).or(() -> noNetwork);
+            case FENCING_OR_RAFT_PEERS ->
+                missing(options.log().isShared() ? Fault.Need.FENCING : Fault.Need.RAFT_PEERS);
             case LOG_SERVER -> noServer;
             case LOG_POWER -> noServer.or(() -> noVolumes).or(() -> noNetwork);
         };
@@ -207,7 +212,12 @@ final class Plan {
             return Optional.of("a run without --etcd-validator");
         }
         // etcd members and earlier releases do not report their durable index.
-        return unless(etcd == null && options.previous == null, "a run without --etcd-members and --upgrade-from");
+        return unless(
+                options.etcdMembers == 0 && !upgradesUnderFaults(), "a run without --etcd-members and --upgrade-from");
+    }
+
+    private boolean upgradesUnderFaults() {
+        return options.previous != null && options.origin != Origin.UPGRADED;
     }
 
     private static Optional<String> unless(boolean present, String what) {

@@ -4,6 +4,7 @@ import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Diagnostics;
 import dev.quoin.tests.torture.cluster.Journal;
 import dev.quoin.tests.torture.cluster.Operator;
+import dev.quoin.tests.torture.cluster.Origin;
 import dev.quoin.tests.torture.cluster.Setup;
 import dev.quoin.tests.torture.drill.Archive;
 import dev.quoin.tests.torture.drill.Drill;
@@ -13,6 +14,8 @@ import dev.quoin.tests.torture.drill.LossyRestore;
 import dev.quoin.tests.torture.drill.VacuumSoak;
 import dev.quoin.tests.torture.fault.Nemesis;
 import dev.quoin.tests.torture.machine.Shell;
+import dev.quoin.tests.torture.origin.OriginProcedure;
+import dev.quoin.tests.torture.origin.StateComparison;
 import dev.quoin.tests.torture.traffic.Health;
 import dev.quoin.tests.torture.traffic.Traffic;
 import dev.quoin.tests.torture.traffic.Workload;
@@ -154,6 +157,8 @@ final class Run {
         Traffic traffic = new Traffic(cluster, journal);
         Health health = traffic.health(options.availability);
         Operator operator = new Operator(cluster, journal);
+        StateComparison states = new StateComparison(cluster, traffic, health, journal);
+        Workload.Sizes sizes = new Workload.Sizes(options.rate, options.largeMegabytes, options.leases);
         try (traffic) {
             if (options.auth) {
                 // The clients log in, so the cluster counts as started only when this has succeeded.
@@ -161,12 +166,13 @@ final class Run {
             }
             health.requireStarted();
             journal.event("the cluster is ready");
+            if (cluster.origin() != Origin.FOUNDED) {
+                new OriginProcedure(cluster, traffic, health, journal, options.workloads(), sizes, seed.split()).run();
+                states.requireEqual("before the faults");
+            }
             long end = journal.now() + options.duration.toNanos();
             Nemesis nemesis = new Nemesis(cluster, health, journal, plan.faults(), Nemesis.Pace.NORMAL, seed.split());
-            traffic.start(
-                    options.workloads(),
-                    new Workload.Sizes(options.rate, options.largeMegabytes, options.leases),
-                    seed.split());
+            traffic.start(options.workloads(), sizes, seed.split());
             // Replicas join under traffic, so they usually need a snapshot.
             CompletableFuture<Void> added = journal.fork("add replicas", operator::addReplicas);
             health.require(added::isDone, 1 + options.replicas, () -> "the operator cannot " + operator.progress());
@@ -177,6 +183,9 @@ final class Run {
         }
         health.requireIdle();
         health.requireConverged();
+        if (options.origin != null) {
+            states.requireEqual("after the faults");
+        }
     }
 
     private void abortAtEndOfInput() {

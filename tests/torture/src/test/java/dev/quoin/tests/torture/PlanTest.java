@@ -34,11 +34,32 @@ class PlanTest {
     }
 
     @Test
-    void refusesOneWayDialingWithAutomaticRepair() {
-        Options options = new Options();
-        ParseResult given = options.commandLine().parseArgs("--one-way-dialing", "--flag", "auto-repair=true");
+    void wipesAndRollsBackAfterUpgradeOfAllMembers() {
+        Plan plan = plan("--origin upgraded --upgrade-from former");
 
-        assertThatThrownBy(() -> options.validate(given)).hasMessageContaining("excludes auto-repair");
+        assertThat(plan.faults())
+                .contains(Fault.WIPE, Fault.ROLLBACK, Fault.ROLLBACK_ALL, Fault.ROLLBACK_MAJORITY)
+                .doesNotContain(Fault.UPGRADE);
+    }
+
+    @Test
+    void refusesOriginThatOtherOptionsContradict() {
+        assertInvalid("--origin upgraded", "needs --upgrade-from");
+        assertInvalid("--origin grown --upgrade-from former", "exclude each other");
+        assertInvalid("--origin restored --log folder", "needs --log raft");
+        assertInvalid("--origin migrated --etcd-members 1", "--origin excludes");
+    }
+
+    @Test
+    void refusesOneWayDialingWithAutomaticRepair() {
+        assertInvalid("--one-way-dialing --flag auto-repair=true", "excludes auto-repair");
+    }
+
+    private static void assertInvalid(String arguments, String error) {
+        Options options = new Options();
+        ParseResult given = options.commandLine().parseArgs(arguments.split(" "));
+
+        assertThatThrownBy(() -> options.validate(given)).hasMessageContaining(error);
     }
 
     private static void assertOmitsStaleData(String arguments, String need) {

@@ -15,6 +15,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs short forms of {@code quoin torture}. */
 class TortureIT {
@@ -25,7 +28,8 @@ class TortureIT {
     @Tag("gate")
     void threeBackendsSurviveRandomFaults() {
         CommandResult result = torture("--backend rocksdb,lmdb,mapdb --auth --replicas 1 --duration 15s"
-                + " --pause 0s --rate 100 --large-megabytes 4 --leases 200 --without-faults copy,rollback");
+                + " --pause 0s --rate 100 --large-megabytes 4 --leases 200"
+                + " --without-faults wipe,copy,rollback,rollback-all,rollback-majority");
 
         assertThat(result.expectSuccess().text())
                 .contains("succeeded KV_PUT", "rounds with", "no violation")
@@ -94,11 +98,30 @@ class TortureIT {
                 .contains("copies during a partition", "exits of refused copies", "no violation");
     }
 
-    @Test
-    void rolledBackMemberExits() {
-        CommandResult result = torture("--faults rollback --duration 0s --pause 0s --rate 50 --traffic keys");
+    @ParameterizedTest
+    @CsvSource({
+        "rollback, fault rollback",
+        "rollback-all, fault rollback-all",
+        "rollback-majority, diverged members that",
+        "wipe, wiped members that exited"
+    })
+    void survivesLostAndOldData(String fault, String counter) {
+        CommandResult result = torture("--faults " + fault + " --duration 0s --pause 0s --rate 20 --traffic keys");
 
-        assertThat(result.expectSuccess().text()).contains("rolled-back members that exited", "no violation");
+        assertThat(result.expectSuccess().text()).contains(counter, "no violation");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"grown", "migrated", "restored", "forced"})
+    void clusterOfOriginRefusesWipedFirstMember(String origin) {
+        assumeTrue(!origin.equals("migrated") || Peer.findNewest().isPresent(), Peer.missing());
+
+        CommandResult result = torture("--origin " + origin + " --tls --auth --faults wipe --duration 0s --pause 0s"
+                + " --rate 20 --traffic keys,leases,users");
+
+        assertThat(result.expectSuccess().text())
+                .contains("the cluster is " + origin, "wipe of m1", "wiped members that exited")
+                .contains("the replicated state is equal after the faults", "no violation");
     }
 
     @Test

@@ -11,15 +11,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The CA of a cluster on the loopback interface. All members share one certificate. */
+/** The CA of a cluster. All members share one certificate. */
 final class Certificates {
     private final Authority authority = Authority.named("torture");
 
     /** Writes the members' certificate files, and returns the flags that require mutual TLS with them. */
-    Map<String, String> write(Path directory) {
+    Map<String, String> write(Path directory, List<String> addresses) {
         try {
             Files.writeString(directory.resolve("ca.crt"), authority.pem());
-            authority.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
+            authority
+                    .certificate("member")
+                    .hosts(addresses.toArray(String[]::new))
+                    .issue()
+                    .write(directory, "member");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

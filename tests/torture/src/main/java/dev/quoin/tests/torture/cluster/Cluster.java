@@ -3,6 +3,8 @@ package dev.quoin.tests.torture.cluster;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
@@ -31,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +53,20 @@ public final class Cluster implements AutoCloseable {
             "--election-timeout",
             "--max-learners",
             "--bcrypt-cost",
-            "--auth-token");
+            "--auth-token",
+            "--cert-file",
+            "--key-file",
+            "--trusted-ca-file",
+            "--client-cert-auth",
+            "--peer-cert-file",
+            "--peer-key-file",
+            "--peer-trusted-ca-file",
+            "--peer-client-cert-auth");
 
     private static final String TOKEN = "torture";
     private static final String KEY_FILE = "keys";
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+    private static final Duration TOOL_TIMEOUT = Duration.ofMinutes(5);
 
     private final Setup setup;
     private final Journal journal;
@@ -63,6 +75,8 @@ public final class Cluster implements AutoCloseable {
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final List<Member> replicas = new CopyOnWriteArrayList<>();
     private final LeaderTrouble leaderTrouble;
+    private final Map<String, String> memberFlags = new HashMap<>();
+    private final Map<String, String> memberEnvironment = new HashMap<>();
     private @Nullable LogService service;
     private volatile boolean closed;
 
@@ -91,23 +105,30 @@ public final class Cluster implements AutoCloseable {
         if (created != null) {
             created.start();
         }
-        Map<String, String> flags = created == null ? commonFlags() : created.complete(commonFlags());
-        Map<String, String> environment = environment();
+        memberFlags.putAll(created == null ? commonFlags() : created.complete(commonFlags()));
+        memberEnvironment.putAll(environment());
+        int count = setup.size() + 1 + setup.replicas();
         Certificates certificates = setup.tls() ? new Certificates() : null;
         if (certificates != null) {
-            certificates.write(setup.directory()).forEach(flags::putIfAbsent);
+            List<String> addresses = network == null
+                    ? List.of("127.0.0.1")
+                    : IntStream.rangeClosed(1, count).mapToObj(Network::address).toList();
+            certificates.write(setup.directory(), addresses).forEach(memberFlags::putIfAbsent);
         }
-        for (int i = 0; i <= setup.size() + setup.replicas(); i++) {
+        for (int i = 0; i < count; i++) {
             Member member = new Member(
-                    i + 1, setup, network, certificates == null ? null : certificates.root(), journal, leaderTrouble);
+                    i + 1,
+                    setup,
+                    network,
+                    certificates == null ? null : certificates.root(),
+                    journal,
+                    leaderTrouble,
+                    () -> machines.stream().anyMatch(Member::mayDiverge));
             machines.add(member);
             if (member.isEtcd()) {
-                etcdFlags(flags).forEach(member::flag);
+                etcdFlags().forEach(member::flag);
             } else {
-                member.flag("--backend", backend(member));
-                flags.forEach(member.spec()::flag);
-                environment.forEach(member.spec()::environment);
-                member.spec().environment("QUOIN_JAVA_OPTS", javaOptions(member));
+                configureQuoin(member);
             }
         }
         journal.fork("check processes", () -> {
@@ -119,6 +140,13 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
+    private void configureQuoin(Member member) {
+        member.flag("--backend", backend(member));
+        memberFlags.forEach(member::flag);
+        memberEnvironment.forEach(member.spec()::environment);
+        member.spec().environment("QUOIN_JAVA_OPTS", javaOptions(member));
+    }
+
     /**
      * Starts the members of a new, empty cluster on the first machines. Any earlier members and their data are lost.
      */
@@ -128,13 +156,12 @@ public final class Cluster implements AutoCloseable {
             service.reset();
         }
         members.clear();
-        members.addAll(machines.subList(0, setup.size()));
+        members.addAll(machines.subList(0, setup.origin() == Origin.GROWN ? 1 : setup.size()));
         for (Member member : members) {
             member.wipe();
             member.setMayFail(false);
-            NodeSpec spec = member.spec()
-                    .flag("--initial-cluster", initialCluster(members))
-                    .flag("--initial-cluster-state", "new");
+            member.setInitialCluster(members);
+            NodeSpec spec = member.spec().flag("--initial-cluster-state", "new");
             Optional.ofNullable(setup.previous()).map(ServerProgram::quoin).ifPresent(spec::program);
             journal.history(member + ": " + spec.command());
             member.start();
@@ -162,7 +189,7 @@ public final class Cluster implements AutoCloseable {
         Member copy = spare();
         copy.wipe();
         original.copyDataTo(copy.dataDirectory());
-        copy.flag("--initial-cluster", initialCluster(servers()));
+        copy.setInitialCluster(servers());
         identify(copy, original);
         return copy;
     }
@@ -178,6 +205,19 @@ public final class Cluster implements AutoCloseable {
         machine.flag("--name", identity.toString());
         machine.flag("--backend", backend(identity));
         machine.flag("--initial-advertise-peer-urls", identity.peerUrl());
+    }
+
+    public Origin origin() {
+        return setup.origin();
+    }
+
+    /** Returns the directory for all files of the cluster. */
+    public Path directory() {
+        return setup.directory();
+    }
+
+    public boolean hasSharedLog() {
+        return setup.log().isShared();
     }
 
     /** Returns all machines, including the spare one. */
@@ -235,6 +275,19 @@ public final class Cluster implements AutoCloseable {
         return flags;
     }
 
+    /** Runs {@code quoinutl} of the distribution under test. */
+    public CommandResult quoinutl(List<String> arguments) {
+        journal.sleep(Duration.ZERO);
+        List<String> words = new ArrayList<>();
+        words.add(setup.distribution().resolve("bin/quoinutl").toString());
+        words.addAll(arguments);
+        Command command = new Command(words);
+        CommandResult result = command.run("", TOOL_TIMEOUT);
+        journal.history(command + " exited with code " + result.exitCode() + ": "
+                + result.errors().strip());
+        return result;
+    }
+
     boolean isEncrypted() {
         return setup.encrypted();
     }
@@ -284,6 +337,23 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Makes later processes of an etcd member run Quoin, which imports etcd's data at startup. */
+    public void migrate(Member member) {
+        etcdFlags().keySet().forEach(member::removeFlag);
+        member.spec().program(ServerProgram.quoin(setup.distribution()));
+        configureQuoin(member);
+        member.flag("--import-etcd-data", "true");
+    }
+
+    /** Kills all other voters, and deletes their data. */
+    public void loseAllBut(Member survivor) {
+        List<Member> lost =
+                members.stream().filter(member -> member != survivor).toList();
+        lost.forEach(Member::kill);
+        lost.forEach(Member::wipe);
+        members.removeAll(lost);
+    }
+
     @Override
     public void close() {
         closed = true;
@@ -302,6 +372,14 @@ public final class Cluster implements AutoCloseable {
 
     List<Member> replicaMachines() {
         return machines().subList(setup.size() + 1, machines.size());
+    }
+
+    boolean lacksVoters() {
+        return members.size() < setup.size();
+    }
+
+    void addedVoter(Member voter) {
+        members.add(voter);
     }
 
     void addedReplica(Member replica) {
@@ -359,12 +437,14 @@ public final class Cluster implements AutoCloseable {
         return flags;
     }
 
-    private Map<String, String> etcdFlags(Map<String, String> common) {
-        Map<String, String> flags = new HashMap<>(common);
-        flags.keySet().retainAll(ETCD_FLAGS);
+    private Map<String, String> etcdFlags() {
+        Map<String, String> accepted = new HashMap<>(memberFlags);
+        accepted.keySet().retainAll(ETCD_FLAGS);
         String retention = "--snapshot-catchup-entries";
-        flags.put(Objects.requireNonNull(setup.etcd()).flag(retention), Objects.requireNonNull(common.get(retention)));
-        return flags;
+        accepted.put(
+                Objects.requireNonNull(setup.etcd()).flag(retention),
+                Objects.requireNonNull(memberFlags.get(retention)));
+        return accepted;
     }
 
     private @Nullable LogService createService() {

@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -95,6 +96,12 @@ public final class Incarnation {
             }
             throw e;
         }
+    }
+
+    /** Calls a server-streaming method, and returns all responses. */
+    public <R extends Message> List<R> collect(EtcdMethods method, Message request, Class<R> response) {
+        ApiClient used = client;
+        return asRoot(used, token -> as(token, used).collect(method, request, response));
     }
 
     /** Opens a bidirectional stream. Throws as a call does if it needs a login that fails. */
@@ -204,7 +211,9 @@ public final class Incarnation {
 
     /** Opens another connection, which the caller must close. */
     public ApiClient connect() {
-        return tls == null ? new ApiClient(address, node.ports(), TIMEOUT) : new ApiClient(node.ports(), TIMEOUT, tls);
+        return tls == null
+                ? new ApiClient(address, node.ports(), TIMEOUT)
+                : new ApiClient(address, node.ports(), TIMEOUT, tls);
     }
 
     @Override

@@ -30,12 +30,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A machine and the member that runs on it. The name and the URLs stay the same if the member is replaced. */
 public final class Member {
     /** The text in the error of a process whose log is shorter than its member has reported. */
     public static final String STALE_DATA_ERROR = "is a copy or was rolled back";
+
+    /** The text in the error of a process whose history a majority has contradicted. */
+    static final String DIVERGED_ERROR = "has diverged";
 
     private static final String REPLACED_LOG_ERROR = "the log's table was replaced by a copy";
     private static final int METRICS_TIMEOUT_MILLIS = 3000;
@@ -52,7 +56,11 @@ public final class Member {
     private final NodeSpec spec;
     private final MemberLog log;
     private final LeaderTrouble leaderTrouble;
+    private final BooleanSupplier anyMayDiverge;
     private volatile @Nullable Incarnation process;
+    private volatile boolean hidden;
+    private volatile boolean mayDiverge;
+    private volatile boolean foundsAlone;
 
     /** The process that was running when the log's table was last replaced. */
     private @Nullable Incarnation onReplacedLog;
@@ -67,12 +75,14 @@ public final class Member {
             @Nullable Network network,
             @Nullable SslContext tls,
             Journal journal,
-            LeaderTrouble leaderTrouble) {
+            LeaderTrouble leaderTrouble,
+            BooleanSupplier anyMayDiverge) {
         this.host = host;
         this.tls = tls;
         this.auth = setup.auth();
         this.journal = journal;
         this.leaderTrouble = leaderTrouble;
+        this.anyMayDiverge = anyMayDiverge;
         String name = "m" + host;
         address = network == null ? "127.0.0.1" : Network.address(host);
         enterHost = network == null ? List.of() : network.addHost(host);
@@ -90,7 +100,7 @@ public final class Member {
         if (tls == null) {
             metricsUrl = url(spec.ports().client());
         } else {
-            metricsUrl = Ports.free().clientUrl();
+            metricsUrl = "http://" + address + ":" + Ports.free().client();
             spec.flag("--listen-metrics-urls", metricsUrl);
         }
         if (clock != null) {
@@ -127,6 +137,22 @@ public final class Member {
         spec.flag(name, value);
     }
 
+    /** Removes a flag for later processes. */
+    public void removeFlag(String name) {
+        spec.without(name);
+    }
+
+    /** Sets {@code --initial-cluster} for later processes. */
+    void setInitialCluster(List<Member> members) {
+        flag("--initial-cluster", Cluster.initialCluster(members));
+        foundsAlone = members.equals(List.of(this));
+    }
+
+    /** Returns true if {@code --initial-cluster} lists no other member. */
+    public boolean foundsAlone() {
+        return foundsAlone;
+    }
+
     /** Returns the metrics in Prometheus' text format. */
     public String metrics() throws IOException {
         URLConnection connection = URI.create(metricsUrl + "/metrics").toURL().openConnection();
@@ -157,6 +183,30 @@ public final class Member {
         return Optional.ofNullable(process);
     }
 
+    /** Returns the process, unless it is hidden from the clients whose responses the reference store checks. */
+    public Optional<Incarnation> visibleProcess() {
+        return process().filter(_ -> !hidden);
+    }
+
+    /** Hides the processes of a stopped member, because they will have another history, or shows them again. */
+    public void setHidden(boolean isHidden) {
+        hidden = isHidden;
+    }
+
+    /** Sets whether a fault has given the member other data than its peers, so that it may be reported as diverged. */
+    public void setMayDiverge(boolean allowed) {
+        mayDiverge = allowed;
+    }
+
+    boolean mayDiverge() {
+        return mayDiverge;
+    }
+
+    /** Returns true if the member has exited with an error, and its last lines have {@link #DIVERGED_ERROR}. */
+    boolean hasExitedAsDiverged() {
+        return hasExited() && exitCode() != 0 && log.tail().contains(DIVERGED_ERROR);
+    }
+
     /** Returns true if the member was started and has exited by itself. */
     public boolean hasExited() {
         return process().filter(running -> !running.node().isAlive()).isPresent();
@@ -172,7 +222,10 @@ public final class Member {
         return line.contains(STALE_DATA_ERROR) && !line.contains("refused a peer");
     }
 
-    /** Sets whether the data directory is an old copy. Its processes may fail, also with {@link #STALE_DATA_ERROR}. */
+    /**
+     * Sets whether the data directory is a copy at another address. Its processes may fail, also with
+     * {@link #STALE_DATA_ERROR}.
+     */
     public synchronized void setStale(boolean isOldCopy) {
         stale = isOldCopy;
         setMayFail(isOldCopy);
@@ -296,7 +349,7 @@ public final class Member {
         }
     }
 
-    /** Reports an exit that no fault justifies, and any {@code OutOfMemoryError}. */
+    /** Reports an exit that no fault justifies, a false report of divergence, and any {@code OutOfMemoryError}. */
     synchronized void checkProcess() {
         Incarnation running = process;
         boolean exited = running != null && !running.mayFail() && hasExited() && !hasExitedOnReplacedLog();
@@ -310,9 +363,14 @@ public final class Member {
                 journal.count("file transfers installed", 1);
             }
             journal.require(!line.contains("OutOfMemoryError"), () -> this + " ran out of memory: " + line);
+            journal.require(
+                    !line.contains(DIVERGED_ERROR) || anyMayDiverge.getAsBoolean(),
+                    () -> this + " reports a healthy member as diverged: " + line);
         }
         if (!stale && hasExitedAsStale()) {
-            journal.found(this + " is neither a copy nor rolled back, but " + describeExit());
+            journal.found(this + " is no copy at another address, but " + describeExit());
+        } else if (!mayDiverge && hasExitedAsDiverged()) {
+            journal.found(this + " shares the history of its peers, but " + describeExit());
         } else if (exited && hasRefusedFlags()) {
             journal.abort("the members do not start with these flags: " + describeExit());
         } else if (exited) {

@@ -106,6 +106,15 @@ public final class Operator {
         });
     }
 
+    /** Adds learners and promotes them, one at a time, until the cluster has its size. */
+    public void addMissingVoters() {
+        while (cluster.lacksVoters()) {
+            Member joining = cluster.spare();
+            add(joining, cluster.members(), Joining.LEARNER);
+            cluster.addedVoter(joining);
+        }
+    }
+
     /** Adds the read replicas, one at a time. */
     public void addReplicas() {
         for (Member replica : cluster.replicaMachines()) {
@@ -154,16 +163,99 @@ public final class Operator {
         replace(original);
     }
 
-    /** Waits until a member that has restarted without data serves or exits, and then replaces it. */
+    /** Waits until a member of a shared log that has restarted without data serves or exits, and then replaces it. */
     public void resolveWipe(Member wiped) {
-        retry("wait for " + wiped + " to serve or exit", () -> {
-            if (!wiped.hasExited()) {
-                read(wiped);
-            }
-        });
+        awaitExitOrService(wiped);
         requireExpectedExit(wiped, WIPE_REFUSALS);
         journal.count(wiped.hasExited() ? "wiped members that exited" : "wiped members that served", 1);
         replace(wiped);
+    }
+
+    /**
+     * Waits until a Raft member that has restarted without data has repaired itself, or replaces it after it has been
+     * refused. A sole founder may be refused even with automatic repair.
+     */
+    public void resolveRaftWipe(Member wiped) {
+        if (cluster.repairsItself() && !wiped.foundsAlone()) {
+            superviseUntilVoting(wiped);
+        } else {
+            awaitExitOrService(wiped);
+        }
+        if (!wiped.hasExited()) {
+            journal.require(cluster.repairsItself(), () -> wiped + " has lost its data, but serves");
+            journal.count("automatic repairs of wiped directories", 1);
+            keep(wiped);
+            return;
+        }
+        requireRefusalOfWiped(wiped);
+        restart(wiped);
+        awaitExitOrService(wiped);
+        requireRefusalOfWiped(wiped);
+        journal.count("wiped members that exited", 1);
+        replace(wiped);
+    }
+
+    private void requireRefusalOfWiped(Member wiped) {
+        journal.require(
+                wiped.hasExited() && !wiped.hasLogged("ready to serve client requests"),
+                () -> wiped + " has lost its data, but has served:\n" + wiped.lastOutput());
+        requireExpectedExit(wiped, WIPE_REFUSALS);
+    }
+
+    /**
+     * Waits until each member with another history has exited, also after a restart, and replaces those members. The
+     * caller checks that a member that serves does not return its own data.
+     */
+    public void resolveDivergence(List<Member> diverged) {
+        List<Member> refused = new ArrayList<>();
+        for (Member member : diverged) {
+            awaitExitOrService(member);
+            if (member.hasExited()) {
+                requireRefusalOfDiverged(member);
+                restart(member);
+                awaitExitOrService(member);
+                requireRefusalOfDiverged(member);
+                journal.count("diverged members that exited", 1);
+                refused.add(member);
+            } else {
+                journal.count("diverged members that took the majority's data", 1);
+                keep(member);
+            }
+        }
+        replace(refused);
+    }
+
+    private void requireRefusalOfDiverged(Member member) {
+        journal.require(
+                member.hasExitedAsDiverged(),
+                () -> member + " has another history, but has not exited with \"" + Member.DIVERGED_ERROR
+                        + "\". Its last output:\n" + member.lastOutput());
+        journal.require(
+                Files.exists(member.dataDirectory().resolve("member/identity")),
+                () -> member + " has diverged, and has not kept its files");
+    }
+
+    /** With automatic repair, a fatal error is no final exit, because the next process asks for the repair. */
+    private void awaitExitOrService(Member member) {
+        retry("wait for " + member + " to serve or exit", () -> {
+            if (cluster.repairsItself() && member.hasExited() && member.exitCode() == FATAL_EXIT_CODE) {
+                restart(member);
+            }
+            if (!member.hasExited()) {
+                read(member);
+            }
+        });
+    }
+
+    private static void restart(Member member) {
+        member.kill();
+        member.start();
+    }
+
+    /** Treats a member that has repaired itself as healthy again, and deletes the files that it has moved aside. */
+    private static void keep(Member repaired) {
+        Shell.run("rm -rf \"$1\"/damaged-*", repaired.dataDirectory());
+        repaired.setMayFail(false);
     }
 
     private void requireExpectedExit(Member member, List<String> messages) {
@@ -173,15 +265,24 @@ public final class Operator {
     }
 
     private void replace(Member member) {
-        member.kill();
-        List<Member> others = without(cluster.members(), member);
-        remove(member, others);
-        add(member, others, Joining.VOTER);
+        replace(List.of(member));
+    }
+
+    /** Removes all before it adds any, because a cluster adds no voter while another one is down. */
+    private void replace(List<Member> lost) {
+        lost.forEach(Member::kill);
+        List<Member> others = new ArrayList<>(cluster.members());
+        others.removeAll(lost);
+        lost.forEach(member -> remove(member, others));
+        for (Member member : lost) {
+            add(member, others, Joining.VOTER);
+            others.add(member);
+        }
     }
 
     /** Lists the current members in a member's flags, as the manual recommends for automatic repair. */
     public void updateInitialCluster(Member member) {
-        member.spec().flag("--initial-cluster", Cluster.initialCluster(cluster.servers()));
+        member.setInitialCluster(cluster.servers());
     }
 
     /**
@@ -198,22 +299,14 @@ public final class Operator {
             wipeAndRestart(damaged);
             superviseUntilVoting(damaged);
         }
-        Shell.run("rm -rf \"$1\"/damaged-*", damaged.dataDirectory());
-        damaged.setMayFail(false);
-    }
-
-    /** Waits until a member that has restarted from an old copy of its data directory serves as a voter. */
-    public void awaitRepairOfRollback(Member rolledBack) {
-        superviseUntilVoting(rolledBack);
-        Shell.run("rm -rf \"$1\"/damaged-*", rolledBack.dataDirectory());
+        keep(damaged);
     }
 
     /** Restarts a member after each fatal error, as a service manager does, until it serves as a voter. */
     private void superviseUntilVoting(Member member) {
         retry("wait for the automatic repair of " + member, () -> {
             if (member.hasExited() && member.exitCode() == FATAL_EXIT_CODE) {
-                member.kill();
-                member.start();
+                restart(member);
             } else if (member.hasExited()) {
                 // A damaged encryption header cannot be told from a wrong key, so it needs an operator.
                 journal.require(cluster.isEncrypted(), () -> "with automatic repair, " + member.describeExit());
@@ -267,17 +360,15 @@ public final class Operator {
         all.addAll(cluster.replicas());
         all.add(joining);
         cluster.upgrade(joining);
-        joining.spec()
-                .flag("--initial-cluster", Cluster.initialCluster(all))
-                .flag("--initial-cluster-state", "existing");
+        joining.setInitialCluster(all);
+        joining.flag("--initial-cluster-state", "existing");
         // Like etcd, a new member exits if it cannot reach the cluster. Its service manager then starts it again.
         joining.setMayFail(true);
         joining.start();
         retry("start " + joining, () -> {
             if (joining.hasExited()) {
                 journal.event("starting " + joining + " again, after exit code " + joining.exitCode());
-                joining.kill();
-                joining.start();
+                restart(joining);
             }
             find(joining, others)
                     .filter(found -> found.getIsLearner() && role == Joining.LEARNER)

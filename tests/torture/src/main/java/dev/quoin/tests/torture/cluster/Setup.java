@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the directory for all files of the run
  * @param previous the distribution that the first members start with, or null for {@code distribution}
+ * @param origin the origin, which decides the members of the first start
  * @param size the number of voters
  * @param replicas the number of read replicas
- * @param etcd the etcd installation of the first {@code etcdMembers} machines, or null
+ * @param etcd the etcd installation with which the first {@code etcdMembers} machines start, or null
  * @param auth true if the clients log in with passwords
  * @param backends the backends, which are assigned to the machines in turn
  * @param logServer the shell command that runs the log's server, or null
  * @param newestPostgres the target of a major upgrade, or null if the log is not in PostgreSQL
- * @param tls true to require certificates from clients and peers. It excludes {@code network}.
+ * @param tls true to require certificates from clients and peers.
  * @param flags member flags, which override all others
  * @param network true to give each machine its own network namespace
  * @param volumeMegabytes the size of each machine's volume, or 0 for plain directories
@@ -30,6 +31,7 @@ public record Setup(
         Path directory,
         Path distribution,
         @Nullable Path previous,
+        Origin origin,
         int size,
         int replicas,
         @Nullable Peer etcd,

@@ -2,16 +2,13 @@ package dev.quoin.tests.torture.drill;
 
 import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.RangeResponse;
-import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.torture.cluster.Cluster;
-import dev.quoin.tests.torture.cluster.Journal;
 import dev.quoin.tests.torture.cluster.Setup;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +17,6 @@ import java.util.regex.Pattern;
 
 /** Runs {@code quoinutl} on the archive, and parses its output. */
 final class BackupTools {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Pattern REVISION = Pattern.compile("point: .*\\(revision (\\d+)");
     private static final Pattern FLAGS = Pattern.compile("--timeline[ =](\\S+) --to-index[ =](\\d+)");
     private static final Pattern ROW = Pattern.compile("(\\w+-[0-9a-f]{16}-[0-9a-f]{8}).*?[ |](\\d+)-(\\d+)[ |]");
@@ -28,7 +24,6 @@ final class BackupTools {
     private final Setup setup;
     private final Cluster cluster;
     private final Archive archive;
-    private final Journal journal;
     private String lastErrors = "";
 
     /** A point in the archive, and the flags that select it. */
@@ -37,11 +32,10 @@ final class BackupTools {
     /** The keys of a store at a revision. */
     record State(long revision, List<KeyValue> keys) {}
 
-    BackupTools(Setup setup, Cluster cluster, Archive archive, Journal journal) {
+    BackupTools(Setup setup, Cluster cluster, Archive archive) {
         this.setup = setup;
         this.cluster = cluster;
         this.archive = archive;
-        this.journal = journal;
     }
 
     /** Returns the error output of the last command. */
@@ -118,14 +112,8 @@ final class BackupTools {
     }
 
     CommandResult run(List<String> arguments) {
-        journal.sleep(Duration.ZERO);
-        List<String> words = new ArrayList<>();
-        words.add(setup.distribution().resolve("bin/quoinutl").toString());
-        words.addAll(arguments);
-        Command command = new Command(words);
-        CommandResult result = command.run("", TIMEOUT);
+        CommandResult result = cluster.quoinutl(arguments);
         lastErrors = result.errors().strip();
-        journal.history(command + " exited with code " + result.exitCode() + ": " + lastErrors);
         return result;
     }
 

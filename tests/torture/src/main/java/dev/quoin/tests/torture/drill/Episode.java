@@ -52,7 +52,7 @@ public final class Episode {
         if (setup.tls()) {
             client.enableAuthentication(cluster.members());
         }
-        tools = new BackupTools(setup, cluster, archive, journal);
+        tools = new BackupTools(setup, cluster, archive);
         traffic = new Traffic(cluster, journal);
         traffic.retainHistory();
         health = traffic.health(availability);

@@ -40,9 +40,11 @@ public enum Fault {
     ADDRESS_CHANGE(Layer.LOG_SERVICE, Need.ADMINISTRATOR, true, AdministratorFaults::changeAddress),
     FAILING_PROXY(Layer.LOG_SERVICE, Need.ADMINISTRATOR, true, AdministratorFaults::failProxy),
     CLONE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::cloneMember),
-    WIPE(Layer.MEMBERSHIP, Need.FENCING, false, MembershipFaults::wipe),
-    COPY(Layer.MEMBERSHIP, Need.RAFT_PEER_LINKS, false, StaleDataFaults::copy),
-    ROLLBACK(Layer.MEMBERSHIP, Need.RAFT_PEERS, false, StaleDataFaults::rollBack);
+    WIPE(Layer.MEMBERSHIP, Need.FENCING_OR_RAFT_PEERS, false, WipeFault::wipe),
+    COPY(Layer.MEMBERSHIP, Need.RAFT_PEER_LINKS, false, CopyFault::copy),
+    ROLLBACK(Layer.MEMBERSHIP, Need.RAFT_PEERS, false, RollbackFaults::rollBackOne),
+    ROLLBACK_ALL(Layer.MEMBERSHIP, Need.RAFT_PEERS, false, RollbackFaults::rollBackAll),
+    ROLLBACK_MAJORITY(Layer.MEMBERSHIP, Need.RAFT_PEERS, false, RollbackFaults::rollBackMajority);
 
     /** The part of the system that a fault affects. */
     enum Layer {
@@ -79,6 +81,8 @@ public enum Fault {
         RAFT_PEERS,
         /** The voters of {@link #RAFT_PEERS}, and a network. */
         RAFT_PEER_LINKS,
+        /** {@link #FENCING} on a shared log, and otherwise {@link #RAFT_PEERS}. */
+        FENCING_OR_RAFT_PEERS,
         LOG_SERVER,
         /** A log server with a volume and a network. */
         LOG_POWER
@@ -107,8 +111,8 @@ public enum Fault {
     }
 
     /** Returns true if a second fault can start while this one is active, on the same or on another member. */
-    boolean allows(Fault second, boolean sameVictim) {
-        if (this == BLACKOUT || second == UPGRADE || runsAlone() || second.runsAlone()) {
+    boolean allows(Fault second, boolean sameVictim, Cluster cluster) {
+        if (this == BLACKOUT || second == UPGRADE || runsAlone(cluster) || second.runsAlone(cluster)) {
             return false;
         }
         if (this == UPGRADE && second.need == Need.ADMINISTRATOR) {
@@ -127,8 +131,8 @@ public enum Fault {
     }
 
     /** Returns true if another fault could make this one undetectable, by keeping reports from the victim's peers. */
-    private boolean runsAlone() {
-        return this == COPY || this == ROLLBACK;
+    private boolean runsAlone(Cluster cluster) {
+        return need == Need.RAFT_PEERS || need == Need.RAFT_PEER_LINKS || (this == WIPE && !cluster.hasSharedLog());
     }
 
     private boolean replacesTable() {

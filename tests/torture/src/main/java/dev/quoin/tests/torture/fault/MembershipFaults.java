@@ -25,6 +25,7 @@ final class MembershipFaults {
             round.journal.event("  damaged " + DataFiles.flipByte(directory, round.random));
         }
         victim.setMayFail(true);
+        victim.setMayDiverge(true);
         victim.start();
         return () -> {};
     }
@@ -35,17 +36,6 @@ final class MembershipFaults {
         victim.setMayFail(true);
         Member copy = round.cluster.startClone(victim);
         round.repairs.add(() -> round.operator.resolveClone(victim, copy));
-        return () -> {};
-    }
-
-    /** Restarts a member on an empty volume. It must exit or give correct responses. */
-    static Runnable wipe(Round round, Member victim) {
-        round.impaired.add(victim);
-        victim.kill();
-        victim.wipe();
-        victim.setMayFail(true);
-        victim.start();
-        round.repairs.add(() -> round.operator.resolveWipe(victim));
         return () -> {};
     }
 

@@ -5,6 +5,7 @@ import dev.quoin.tests.torture.cluster.Journal;
 import dev.quoin.tests.torture.cluster.Member;
 import dev.quoin.tests.torture.cluster.Monitor;
 import dev.quoin.tests.torture.cluster.Operator;
+import dev.quoin.tests.torture.cluster.Origin;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,6 +36,9 @@ public final class Nemesis {
     private final SplittableRandom seed;
     /** The faults that have not yet begun a round. Every fault begins one before any begins a second. */
     private final List<Fault> deck = new ArrayList<>();
+
+    /** True until the first member is wiped. Later, snapshots and replacements would erase the traces of the origin. */
+    private boolean wipesFirstMember;
 
     /** The timing of a round. */
     public enum Pace {
@@ -72,6 +76,7 @@ public final class Nemesis {
         this.faults = faults;
         this.pace = pace;
         this.seed = seed;
+        this.wipesFirstMember = faults.contains(Fault.WIPE) && cluster.origin() != Origin.FOUNDED;
     }
 
     /** Runs one round on a healthy cluster, and returns its faults. */
@@ -105,6 +110,8 @@ public final class Nemesis {
             monitor.require(done::isDone, REPAIR_STEPS, () -> "the operator cannot " + operator.progress());
         }
         monitor.requireRecovered("after " + injections);
+        round.checks.forEach(Runnable::run);
+        cluster.machines().forEach(machine -> machine.setMayDiverge(false));
         cluster.leaderTrouble().recovered();
         return injections.stream().map(Injection::fault).toList();
     }
@@ -126,6 +133,9 @@ public final class Nemesis {
         List<Injection> injections = new ArrayList<>();
         if (hasPendingUpgrades()) {
             injections.add(new Injection(Fault.UPGRADE, round.any(cluster.outdated())));
+        } else if (wipesFirstMember) {
+            wipesFirstMember = false;
+            injections.add(new Injection(Fault.WIPE, cluster.members().getFirst()));
         } else {
             draw(round)
                     .ifPresent(fault ->
@@ -135,7 +145,7 @@ public final class Nemesis {
             Injection first = injections.getFirst();
             Member victim = victim(round, cluster.servers(), leader);
             List<Fault> allowed = faults.stream()
-                    .filter(second -> first.fault.allows(second, victim == first.victim))
+                    .filter(second -> first.fault.allows(second, victim == first.victim, cluster))
                     .filter(second -> second.victims(cluster).contains(victim))
                     .toList();
             if (!allowed.isEmpty()) {

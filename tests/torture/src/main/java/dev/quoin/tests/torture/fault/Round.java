@@ -29,6 +29,9 @@ final class Round {
     /** The procedures to run after all faults have ended. They may wait for the cluster. */
     final List<Runnable> repairs = new ArrayList<>();
 
+    /** The checks to run after all members have recovered. */
+    final List<Runnable> checks = new ArrayList<>();
+
     boolean diskIsFull;
 
     Round(Cluster cluster, Operator operator, Monitor monitor, Journal journal, SplittableRandom random) {

@@ -47,6 +47,9 @@ final class Judge {
 
     private long floor = 1;
 
+    /** The first revision of the cluster, which a restore raises. */
+    private long firstRevision = 1;
+
     /** The checkers, for use within a callback of the judge. */
     record Checkers(Ledger ledger, Operations operations, LeaseHistory leases) {}
 
@@ -85,7 +88,7 @@ final class Judge {
 
     /** Retains the history from a recent revision until {@link #unpin}, and returns that revision. */
     synchronized long pin() {
-        long oldest = Math.max(1, observed() - RETAINED_REVISIONS);
+        long oldest = Math.max(firstRevision, observed() - RETAINED_REVISIONS);
         pins.add(oldest);
         return oldest;
     }
@@ -140,6 +143,13 @@ final class Judge {
     /** Returns the revision that the oldest waiting check needs, or 0 if no check is waiting. */
     synchronized long awaited() {
         return waiting.isEmpty() ? 0 : waiting.element().revision;
+    }
+
+    /** Records that a restore has raised the revision, and marked it compacted. No session may be open. */
+    synchronized void bumpRevision(long revision) {
+        checkers.ledger.bumpRevision(revision - observed());
+        firstRevision = revision;
+        floor = revision;
     }
 
     /** Adds the next revision to the ledger. */

@@ -45,7 +45,7 @@ final class Observer implements Runnable {
     public void run() {
         while (!stopped) {
             for (Member member : cluster.servers()) {
-                member.process().ifPresent(this::follow);
+                member.visibleProcess().ifPresent(this::follow);
                 journal.sleep(RETRY_INTERVAL);
             }
         }

@@ -183,7 +183,7 @@ final class Session implements AutoCloseable {
     /** Returns the process for the next call. */
     Incarnation process() {
         Member member = target.get();
-        return member.process()
+        return member.visibleProcess()
                 .orElseThrow(() -> new CallFailed(member.toString(), Status.UNAVAILABLE.withDescription("stopped")));
     }
 

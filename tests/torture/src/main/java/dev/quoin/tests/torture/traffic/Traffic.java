@@ -29,20 +29,25 @@ public final class Traffic implements AutoCloseable {
     private final Journal journal;
     private final Judge judge;
     private final Users users;
-    private final Observer observer;
-    private final CompletableFuture<Void> observing;
-    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     /** The sequential workloads that have not finished their first session. */
     private final AtomicInteger unfinished = new AtomicInteger();
+
+    private Observer observer;
+    private CompletableFuture<Void> observing;
+    private volatile ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
 
     /** Starts to observe a cluster that has no keys yet. */
     public Traffic(Cluster cluster, Journal journal) {
         this.cluster = cluster;
         this.journal = journal;
         // A former etcd leader answers lease requests from its own state, also those that Quoin members forward.
-        boolean mixed = cluster.machines().stream().anyMatch(Member::isEtcd);
-        this.judge =
-                new Judge(journal, mixed ? _ -> journal.count("lease promises broken in a mixed cluster", 1) : journal);
+        this.judge = new Judge(journal, violation -> {
+            if (cluster.machines().stream().anyMatch(Member::isEtcd)) {
+                journal.count("lease promises broken in a mixed cluster", 1);
+            } else {
+                journal.found(violation);
+            }
+        });
         this.users = new Users(cluster, journal);
         this.observer = new Observer(cluster, judge, journal);
         this.observing = journal.fork("observer", observer);
@@ -69,13 +74,33 @@ public final class Traffic implements AutoCloseable {
         observing.join();
     }
 
+    /**
+     * Observes a cluster that was restored from a snapshot of the frozen reference store.
+     *
+     * @param revision the revision of the restored members
+     */
+    public void continueAfterRestore(long revision) {
+        journal.require(
+                revision >= revision(), () -> "a snapshot of revision " + revision() + " was restored at " + revision);
+        if (revision > revision()) {
+            judge.bumpRevision(revision);
+        }
+        users.forgetTokens();
+        observer = new Observer(cluster, judge, journal);
+        observing = journal.fork("observer", observer);
+    }
+
     /** Returns the checks of availability and convergence. They work after {@link #close} too. */
     public Health health(Duration bound) {
         return new Health(cluster, judge, users, journal, bound);
     }
 
-    /** Starts the given workloads. */
+    /** Starts the given workloads. It may be called again after {@link #close}. */
     public void start(Set<Workload> workloads, Workload.Sizes sizes, SplittableRandom seed) {
+        if (clients.isShutdown()) {
+            clients = Executors.newVirtualThreadPerTaskExecutor();
+            unfinished.set(0);
+        }
         for (Workload workload : workloads) {
             SplittableRandom random = seed.split();
             Runnable schedule = switch (workload) {
@@ -147,7 +172,7 @@ public final class Traffic implements AutoCloseable {
     /** Chooses among the running processes, including those that are joining or were removed. */
     private Member anyMachine(RandomGenerator random) {
         List<Member> running = cluster.machines().stream()
-                .filter(machine -> machine.process().isPresent())
+                .filter(machine -> machine.visibleProcess().isPresent())
                 .toList();
         return running.isEmpty() ? cluster.members().getFirst() : running.get(random.nextInt(running.size()));
     }

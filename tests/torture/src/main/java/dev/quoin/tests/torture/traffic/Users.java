@@ -70,6 +70,11 @@ final class Users {
         pausedUntil = journal.now() + PAUSE.toNanos();
     }
 
+    /** Forgets the revoked tokens. A restored member would wait for the log index in each of them. */
+    void forgetTokens() {
+        revoked.clear();
+    }
+
     /** Runs the life of one user. */
     void use(Session session) {
         if (journal.now() < pausedUntil) {
@@ -141,7 +146,7 @@ final class Users {
     private String loginAndWrite(Session session, String user, String password) {
         List<Target> targets = new ArrayList<>();
         for (Member member : cluster.machines()) {
-            member.process()
+            member.visibleProcess()
                     .ifPresent(process -> targets.add(
                             new Target(member, process, process.knownSnapshots().get())));
         }
