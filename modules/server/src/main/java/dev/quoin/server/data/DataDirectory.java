@@ -272,6 +272,15 @@ public final class DataDirectory implements AutoCloseable {
     public void guardAgainstEtcd(Path log) {
         EtcdGuardFile.place(log);
         EtcdGuardFile.place(log());
+        try {
+            // A database beside etcd's log may hold data that exists nowhere else, so it stays in place.
+            if (!InPlaceImport.hasEtcdSegments(log())) {
+                // Until the guard files are durable, only the fence of an import keeps etcd from starting.
+                new EtcdDatabasePath(path).block();
+            }
+        } catch (IOException e) {
+            throw DurableDirectories.cannotAccess(path, e);
+        }
     }
 
     private Path inside(String name) {

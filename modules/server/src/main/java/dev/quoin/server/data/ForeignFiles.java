@@ -37,7 +37,27 @@ final class ForeignFiles {
             "forced",
             "quota");
 
+    /** The name that the Helm chart gives to the identity file of a directory that a restored one has replaced. */
+    private static final String SUPERSEDED = DataDirectory.IDENTITY + ".superseded";
+
+    private static final String SIDECAR = "Gardener's etcd-backup-restore has used this volume, and deletes a data"
+            + " directory that is not in etcd's format: remove that sidecar, and then delete its file safe_guard";
+
     private ForeignFiles() {}
+
+    /**
+     * Refuses to create a member on a volume of Gardener's sidecar. No layout stops that program in a cluster with a
+     * backup, so the member must not accept data there.
+     */
+    static void requireNoSidecar(Path path) {
+        if (Files.exists(sidecarFile(path))) {
+            throw new ConfigException("data directory " + path + " is beside " + sidecarFile(path) + ": " + SIDECAR);
+        }
+    }
+
+    private static Path sidecarFile(Path path) {
+        return path.toAbsolutePath().normalize().resolveSibling("safe_guard");
+    }
 
     static void check(Path path) {
         try {
@@ -54,14 +74,24 @@ final class ForeignFiles {
                 .toList();
         if (Files.exists(member.resolve(DataDirectory.IDENTITY))) {
             warn(path, others);
+            if (Files.exists(sidecarFile(path))) {
+                LOG.atWarn().addKeyValue("file", sidecarFile(path)).log(SIDECAR);
+            }
             return;
+        }
+        if (Files.exists(member.resolve(SUPERSEDED))) {
+            throw new ConfigException("data directory " + path + " holds the data from before a restore: start the"
+                    + " member on the restored directory; to use this data anyway, rename " + member.resolve(SUPERSEDED)
+                    + " to " + DataDirectory.IDENTITY + " on every member");
         }
         if (names.contains(UnfinishedMember.NAME)) {
             throw new ConfigException("data directory " + path + " holds an unfinished restore or import, or an"
                     + " unfinished migration: run that command again, or delete " + path.resolve(UnfinishedMember.NAME)
                     + " to start without its data");
         }
-        if (!names(member.resolve("snap")).isEmpty() || names.contains("proxy")) {
+        // A directory that cannot be listed is reported as inaccessible.
+        if ((!names(member.resolve("snap")).isEmpty() && new EtcdDatabasePath(path).hasEtcdFiles())
+                || names.contains("proxy")) {
             throw new ConfigException("data directory " + path + " belongs to etcd (it has "
                     + (names.contains("proxy") ? "proxy" : "member/snap")
                     + "): choose another --data-dir, or import its data with quoinutl import --from-etcd"
@@ -69,6 +99,9 @@ final class ForeignFiles {
         }
         // A repair has moved the member's files aside. The files that were beside them are not a reason to stop now.
         boolean repaired = names.stream().anyMatch(DamagedFiles::isKept);
+        if (!repaired) {
+            requireNoSidecar(path);
+        }
         Path copy = UnfinishedMember.beside(path);
         if (!repaired && Files.exists(copy)) {
             throw new ConfigException("data directory " + path + " is the target of an unfinished quoinutl command: run"

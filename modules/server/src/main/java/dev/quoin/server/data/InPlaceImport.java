@@ -8,15 +8,12 @@ import dev.quoin.backend.support.DirectoryLock;
 import dev.quoin.core.etcdformat.WalLocks;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces etcd's files with Quoin's in the same directories. See docs/internals/formats.md.
@@ -27,16 +24,14 @@ import org.slf4j.LoggerFactory;
  *   <li>Before the commit, etcd's files are unchanged and etcd may run again. Each attempt therefore starts over.
  *   <li>After the commit, etcd cannot start. Only renames remain, and each attempt continues them.
  *   <li>The identity file moves last. From then on, the directory is an ordinary data directory.
- *   <li>The member's start replaces the fence with a link to itself, which a backup job cannot copy.
+ *   <li>The member's start replaces the fence with a {@linkplain EtcdDatabasePath directory}.
  * </ul>
  *
  * <p>In no state would either program take the directory for empty and bootstrap a cluster. Files move only within
  * their directory, so any of the directories may be a mount point. Not thread-safe.
  */
 public final class InPlaceImport {
-    private static final Logger LOG = LoggerFactory.getLogger(InPlaceImport.class);
     private static final String KEPT = "imported-";
-    private static final String UNUSED = "unused-";
     private static final String FENCE_TEXT = "This member runs Quoin. etcd's outdated files are in ";
     private static final Pattern FENCE = Pattern.compile(Pattern.quote(FENCE_TEXT) + "(" + KEPT + "[0-9]+)\n");
     private static final int MAX_FENCE_BYTES = 100;
@@ -87,9 +82,7 @@ public final class InPlaceImport {
 
     /** Returns true if the directory holds etcd's data, or an unfinished import of it. */
     public boolean isPending() {
-        // An installer may have created the empty directory. A directory that cannot be listed counts as etcd's.
-        String[] names = snap.toFile().list();
-        return Files.exists(snap) && (names == null || names.length > 0) && !hasIdentity();
+        return new EtcdDatabasePath(dataDir).hasEtcdFiles() && !hasIdentity();
     }
 
     private boolean hasIdentity() {
@@ -108,6 +101,7 @@ public final class InPlaceImport {
         } else if (keptName() != null || wasImported()) {
             requireConverted();
         } else if (isPending()) {
+            ForeignFiles.requireNoSidecar(dataDir);
             requireOnlyEtcd();
             requireSpace(member, Files.size(database) + DamagedFiles.SPARE_BYTES);
             requireSpace(wal, DamagedFiles.SPARE_BYTES);
@@ -116,53 +110,8 @@ public final class InPlaceImport {
 
     /** Returns true if an import was completed, and its fence was replaced. */
     private boolean wasImported() throws IOException {
-        return !Files.exists(database)
+        return !Files.isRegularFile(database)
                 && children(snap).stream().anyMatch(file -> isKept(String.valueOf(file.getFileName())));
-    }
-
-    /**
-     * Makes the path of etcd's database a symbolic link to itself, if etcd has ever used the directory. A backup job
-     * cannot copy the link, and etcd can neither open nor replace it, whichever log directory it is given. The caller
-     * must hold the directory's lock, and have placed the guard files.
-     */
-    public void blockDatabasePath() {
-        try {
-            if (!Files.isDirectory(snap) || isBlocked() || hasEtcdSegments(DataDirectory.logAt(dataDir))) {
-                return;
-            }
-            if (keptName() != null) {
-                Files.delete(database);
-            } else if (Files.exists(database, LinkOption.NOFOLLOW_LINKS)) {
-                moveDatabaseAside();
-            }
-            Files.createSymbolicLink(database, database.getFileName());
-            Fsync.directory(snap);
-        } catch (IOException e) {
-            // A failed etcd start as root leaves a directory that the member cannot change. The member still works.
-            LOG.atWarn()
-                    .addKeyValue("path", database)
-                    .addKeyValue("error", DurableDirectories.reason(e))
-                    .log("cannot block the path of etcd's database; delete any file there, and do not back it up");
-        }
-    }
-
-    private boolean isBlocked() throws IOException {
-        return Files.isSymbolicLink(database)
-                && Files.readSymbolicLink(database).equals(database.getFileName());
-    }
-
-    /** Keeps the file, which is probably the empty database of a failed etcd start, but may be an operator's copy. */
-    private void moveDatabaseAside() throws IOException {
-        int number = 1;
-        while (Files.exists(snap.resolve(UNUSED + number), LinkOption.NOFOLLOW_LINKS)) {
-            number++;
-        }
-        move(database, snap.resolve(UNUSED + number));
-        LOG.atWarn()
-                .addKeyValue("from", database)
-                .addKeyValue("to", snap.resolve(UNUSED + number))
-                .log("renamed an etcd database that this member does not use; to load one, run quoinutl snapshot"
-                        + " restore");
     }
 
     /** Refuses to choose between two histories. etcd's database proves nothing, because a failed start creates one. */
@@ -175,7 +124,7 @@ public final class InPlaceImport {
     }
 
     private void requireConverted() {
-        if (!Files.exists(database) || !Files.exists(newMember().resolve(DataDirectory.IDENTITY))) {
+        if (!Files.isRegularFile(database) || !Files.exists(newMember().resolve(DataDirectory.IDENTITY))) {
             throw new ConfigException("data directory " + dataDir + " was imported from etcd, but has lost "
                     + member.resolve(DataDirectory.IDENTITY) + ": replace this member, or restore it from a backup");
         }
@@ -306,6 +255,11 @@ public final class InPlaceImport {
 
     /** Returns the subdirectory that the fence names, or null if the import is not committed. */
     private @Nullable String keptName() throws IOException {
+        return readFence(database);
+    }
+
+    /** Returns the subdirectory that a fence names, or null if the file is not a fence. */
+    static @Nullable String readFence(Path database) throws IOException {
         if (!Files.isRegularFile(database) || Files.size(database) > MAX_FENCE_BYTES) {
             return null;
         }
@@ -358,7 +312,7 @@ public final class InPlaceImport {
         return children(directory).stream().filter(InPlaceImport::isEtcdLog).toList();
     }
 
-    private static boolean hasEtcdSegments(Path directory) throws IOException {
+    static boolean hasEtcdSegments(Path directory) throws IOException {
         return etcdLog(directory).stream().anyMatch(file -> file.toString().endsWith(".wal"));
     }
 

@@ -84,7 +84,7 @@ final class MisplacedMembers {
     }
 
     private static boolean hasStore(Path directory) {
-        return Files.exists(directory.resolve("snap/db"))
+        return Files.isRegularFile(directory.resolve("snap/db"))
                 || (Files.exists(directory.resolve(DataDirectory.IDENTITY))
                         && Files.exists(directory.resolve("store")));
     }

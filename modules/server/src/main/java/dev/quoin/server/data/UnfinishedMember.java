@@ -56,6 +56,7 @@ public final class UnfinishedMember implements AutoCloseable {
         Path log = walDir == null ? DataDirectory.logAt(dataDir) : walDir;
         UnfinishedMember member = new UnfinishedMember(
                 dataDir.toAbsolutePath().normalize(), log.toAbsolutePath().normalize());
+        ForeignFiles.requireNoSidecar(dataDir);
         String flag = "--data-dir";
         try {
             if (Files.exists(dataDir.resolve(DataDirectory.MEMBER)) || !member.isEmpty(member.dataDir)) {

@@ -10,7 +10,6 @@ import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.DiskReserve;
 import dev.quoin.server.data.DurableDirectories;
 import dev.quoin.server.data.EtcdGuardFile;
-import dev.quoin.server.data.InPlaceImport;
 import dev.quoin.server.data.MemberFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,8 +75,6 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
                     options.identity().name(), options.identity().dataDir());
         }
         directory.guardAgainstEtcd(log);
-        // Until the guard is durable, only the fence of an import keeps etcd from starting.
-        new InPlaceImport(options.identity().dataDir(), options.identity().walDir()).blockDatabasePath();
         // A marker that is still here is ignored on purpose. It must not start a repair at some later time.
         new DamagedFiles(options.identity().dataDir(), options.identity().walDir()).unmark();
         return new MemberHome(directory, plan, log, member.directoryId());

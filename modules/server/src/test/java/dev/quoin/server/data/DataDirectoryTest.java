@@ -81,6 +81,7 @@ class DataDirectoryTest {
                 "snapshot.db",
                 "member.old/snap/db",
                 "member/snap/",
+                "member/snap/db/",
                 "certs/ca.crt",
                 "etcd.conf.yml",
                 "lost+found/",
@@ -112,6 +113,31 @@ class DataDirectoryTest {
         Files.createFile(Files.createDirectories(path().resolve("member/snap")).resolve("db"));
         assertFails("data directory " + path() + " belongs to etcd (it has member/snap): choose another --data-dir,"
                 + " or import its data with quoinutl import --from-etcd, or in place with --import-etcd-data");
+    }
+
+    @Test
+    void refusesASupersededDirectory() throws IOException {
+        Files.createFile(Files.createDirectories(path().resolve("member")).resolve("identity.superseded"));
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> DataDirectory.open(path()))
+                .withMessageContaining("holds the data from before a restore");
+    }
+
+    @Test
+    void createsNoMemberBesideGardenersSidecar() throws IOException {
+        Files.createFile(path().resolveSibling("safe_guard"));
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> DataDirectory.open(path()))
+                .withMessageContaining("remove that sidecar");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> UnfinishedMember.begin(path(), null, (flag, _) -> new ConfigException(flag)))
+                .withMessageContaining("remove that sidecar");
+        assertThat(path()).doesNotExist();
+
+        Files.createFile(Files.createDirectories(path().resolve("member/snap")).resolve("db"));
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> new InPlaceImport(path(), null).check())
+                .withMessageContaining("remove that sidecar");
     }
 
     @Test

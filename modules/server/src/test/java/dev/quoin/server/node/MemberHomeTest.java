@@ -57,6 +57,24 @@ class MemberHomeTest {
     }
 
     @Test
+    void blocksTheDatabasePathOfANewMemberAndOfAnOlderLayout() throws IOException {
+        Path database = dir.resolve("member/snap/db");
+        open(false);
+        assertBlocked(database);
+
+        Files.delete(database);
+        Files.delete(database.getParent());
+        open(false);
+        assertBlocked(database);
+
+        Files.delete(database);
+        Files.createSymbolicLink(database, database.getFileName());
+        open(false);
+        assertBlocked(database);
+        assertThat(database.resolveSibling("").toFile().list()).containsExactly("db");
+    }
+
+    @Test
     void replacesTheFenceOfAnImport() throws IOException {
         open(false);
         Path database = createDatabase("This member runs Quoin. etcd's outdated files are in imported-1\n");
@@ -157,6 +175,7 @@ class MemberHomeTest {
     }
 
     private static void assertBlocked(Path database) {
+        assertThat(database).isEmptyDirectory();
         assertThatThrownBy(() -> Files.readString(database)).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> Files.writeString(database, "")).isInstanceOf(IOException.class);
     }

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that etcd and Quoin each refuse the other's data directory and leave its files unchanged. */
 class ForeignDirectoryIT {
@@ -84,6 +85,35 @@ class ForeignDirectoryIT {
         etcdEndsOn(NodeSpec.on(etcd.ports(), quoin, data), log, walDir);
     }
 
+    @Test
+    void etcdRejectsMemberThatWasMovedToAnotherBackend() {
+        NodeSpec source = NodeSpec.of(quoin, directory.resolve("source"));
+        putAndStop(source);
+        Path data = directory.resolve("data");
+        String tool = quoin.executable().resolveSibling("quoinutl").toString();
+        new Command(List.of(tool, "migrate", "--from-dir=" + source.dataDir(), "--to-dir=" + data, "--to-backend=lmdb"))
+                .run("", TIMEOUT)
+                .expectSuccess();
+
+        etcdEndsOn(
+                NodeSpec.on(source.ports(), quoin, data).flag("--backend", "lmdb"),
+                data.resolve("member/wal"),
+                Set.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cp -a $0 $1", "cp -rL $0 $1", "mkdir $1 && tar -C $0 -c . | tar -C $1 -x"})
+    void etcdRejectsACopyOfTheDirectory(String copy) {
+        NodeSpec source = NodeSpec.of(quoin, directory.resolve("source"));
+        putAndStop(source);
+        Path data = directory.resolve("data");
+        new Command(List.of("sh", "-c", copy, source.dataDir().toString(), data.toString()))
+                .run("", TIMEOUT)
+                .expectSuccess();
+
+        etcdEndsOn(NodeSpec.on(source.ports(), quoin, data), data.resolve("member/wal"), Set.of());
+    }
+
     private void etcdEndsOn(Path data, Path log, Set<String> walDir) {
         NodeSpec ours = NodeSpec.of(quoin, data);
         walDir.forEach(flag -> ours.flag(flag, log.toString()));
@@ -96,23 +126,20 @@ class ForeignDirectoryIT {
         walDir.forEach(flag -> ours.flag(flag, log.toString()));
         for (Peer peer :
                 new LinkedHashSet<>(List.of(Peer.require(), Peer.findNewest().orElseThrow()))) {
-            Map<Path, Long> before = files(directory);
-            NodeSpec theirs = NodeSpec.on(ours.ports(), peer.server(), data);
-            walDir.forEach(flag -> theirs.flag(flag, log.toString()));
-            CommandResult result = theirs.command().run("", TIMEOUT);
-            assertThat(result.exitCode()).isNotZero();
-            assertThat(result.errors()).contains("wal: file not found");
-            Map<Path, Long> after = files(directory);
-            Path database = data.resolve("member/snap");
-            if (Peer.findOfServedVersion().filter(peer::equals).isEmpty() || before.containsKey(database)) {
-                // Ignore etcd's database directory. Before 3.7, etcd creates this directory and an empty database even
-                // when it refuses to start. Newer versions do not create the database, but they open it if it already
-                // exists.
-                after.keySet().removeIf(path -> path.startsWith(database));
-                before.keySet().removeIf(path -> path.startsWith(database));
+            for (Path etcdLog : List.of(log, directory.resolve("empty-log"))) {
+                Map<Path, Long> before = files(directory);
+                NodeSpec theirs = NodeSpec.on(ours.ports(), peer.server(), data);
+                if (!etcdLog.startsWith(data)) {
+                    theirs.flag("--wal-dir", etcdLog.toString());
+                }
+                CommandResult result = theirs.command().run("", TIMEOUT);
+                assertThat(result.exitCode()).isNotZero();
+                assertThat(result.errors()).contains("member/snap/db: is a directory");
+                assertThat(files(directory)).isEqualTo(before);
             }
-            assertThat(after).isEqualTo(before);
         }
+        // OpenShift's start check takes this directory as the sign that a member has data.
+        assertThat(data.resolve("member/snap")).isDirectory();
         try (Node node = ours.start();
                 ApiClient client = node.client()) {
             RangeResponse response = client.call(

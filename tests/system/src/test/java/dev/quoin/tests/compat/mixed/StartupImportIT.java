@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates etcd members by starting Quoin with their flags and {@code --import-etcd-data}. */
 class StartupImportIT {
-    private static final String BLOCKED = "too many levels of symbolic links";
+    private static final String BLOCKED = "is a directory";
     private static final String IMPORTED = "imported etcd's data";
 
     @TempDir
@@ -76,10 +76,10 @@ class StartupImportIT {
         hash = hash();
         processes.node("m1").kill();
         // A backup job that copies this file must fail.
-        assertThat(Files.isReadable(data.resolve("member/snap/db"))).isFalse();
+        assertThat(data.resolve("member/snap/db")).isEmptyDirectory();
         assertRefused(etcd("m1"), BLOCKED);
         assertThat(start(importing("m1"))).noneMatch(line -> line.contains(IMPORTED));
-        assertThat(Files.isReadable(data.resolve("member/snap/db"))).isFalse();
+        assertThat(data.resolve("member/snap/db")).isEmptyDirectory();
         processes.node("m1").terminate();
 
         Path exported = folder.resolve("exported");
@@ -146,12 +146,12 @@ class StartupImportIT {
         assertThat(folder.resolve("m1/member/identity")).content().contains("backend lmdb");
         assertThat(folder.resolve("m1/member/store/1/sealed")).isDirectory();
         assertThat(Path.of(wal, "imported-1")).isDirectoryContaining("glob:**.wal");
-        assertThat(Files.isReadable(folder.resolve("m1/member/snap/db"))).isFalse();
+        assertThat(folder.resolve("m1/member/snap/db")).isEmptyDirectory();
         processes.node("m1").terminate();
         assertRefused(etcd("m1").flag("--wal-dir", wal), BLOCKED);
         assertRefused(etcd("m1").without("--wal-dir"), BLOCKED);
         assertRefused(etcd("m1").flag("--wal-dir", folder.resolve("unmounted").toString()), BLOCKED);
-        assertThat(Files.isReadable(folder.resolve("m1/member/snap/db"))).isFalse();
+        assertThat(folder.resolve("m1/member/snap/db")).isEmptyDirectory();
     }
 
     @Test
