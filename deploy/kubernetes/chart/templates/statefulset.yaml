@@ -79,6 +79,30 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/quoin, readOnly: true }
             - { name: tls, mountPath: /etc/quoin/tls, readOnly: true }
+        {{- if ne $directory "data" }}
+        # Keeps a rollback of the release from serving the data that a restore has replaced. No version of Quoin starts
+        # on a directory whose identity file has this name. A newer directory may belong to the next restore.
+        - name: supersede
+          image: {{ .Values.image }}
+          command:
+            - sh
+            - -ec
+            - |
+              own=/var/lib/quoin/{{ $directory }}/member/identity
+              for other in /var/lib/quoin/*/member/identity; do
+                if [ -e $own ] && [ -e "$other" ] && [ "$other" -ot $own ]; then
+                  mv -v "$other" "$other.superseded"
+                  sync "${other%/*}"
+                fi
+              done
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/quoin }
+        {{- end }}
       containers:
         - name: quoin
           image: {{ .Values.image }}

@@ -9,11 +9,13 @@ import dev.quoin.tests.harness.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that the manifests used by the other tests match the rendered Helm chart. Requires {@code helm} on
@@ -57,6 +59,36 @@ class ChartIT {
         assertThat(render("--set=replicas=1,storage.directory=restored"))
                 .contains("--data-dir=/var/lib/quoin/restored")
                 .doesNotContain("--auto-repair");
+    }
+
+    @Test
+    void restoredDirectorySupersedesOnlyOlderOnes(@TempDir Path volume) throws IOException {
+        List<String> names = List.of("data", "restored", "next");
+        for (String name : names) {
+            Path member = Files.createDirectories(volume.resolve(name).resolve("member"));
+            Files.setLastModifiedTime(
+                    Files.createFile(member.resolve("identity")), FileTime.fromMillis(1000L * names.indexOf(name)));
+        }
+
+        initialize(volume, "missing");
+        assertThat(volume.resolve("data/member/identity")).exists();
+
+        initialize(volume, "restored");
+        assertThat(volume.resolve("data/member").toFile().list()).containsExactly("identity.superseded");
+        assertThat(volume.resolve("restored/member/identity")).exists();
+        assertThat(volume.resolve("next/member/identity")).exists();
+    }
+
+    private static void initialize(Path volume, String directory) {
+        Manifest set = new Manifest(Manifest.documents(render("--set=storage.directory=" + directory)).stream()
+                .filter(document -> "StatefulSet".equals(document.get("kind")))
+                .findFirst()
+                .orElseThrow());
+        new Command(set.lastInitCommand().stream()
+                        .map(word -> word.replace("/var/lib/quoin", volume.toString()))
+                        .toList())
+                .run("", Duration.ofMinutes(1))
+                .expectSuccess();
     }
 
     @Test

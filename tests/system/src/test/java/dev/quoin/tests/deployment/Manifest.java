@@ -44,10 +44,14 @@ record Manifest(Map<String, Object> document) {
     }
 
     private Map<String, Object> container(String list) {
+        return map(containers(list).getFirst());
+    }
+
+    private List<?> containers(String list) {
         Map<String, Object> spec = section("spec");
         Map<String, Object> pod =
                 spec.containsKey("template") ? map(map(spec.get("template")).get("spec")) : spec;
-        return map(((List<?>) pod.get(list)).getFirst());
+        return (List<?>) pod.get(list);
     }
 
     /** Returns the container's command line. */
@@ -59,6 +63,12 @@ record Manifest(Map<String, Object> document) {
     /** Returns the script that the init container passes to the shell. */
     String initScript() {
         return String.valueOf(((List<?>) container("initContainers").get("command")).getLast());
+    }
+
+    /** Returns the command line of the last init container. */
+    List<String> lastInitCommand() {
+        List<?> command = (List<?>) map(containers("initContainers").getLast()).get("command");
+        return command.stream().map(String::valueOf).toList();
     }
 
     /** Returns the container's environment variables that have a literal value. */
