@@ -37,6 +37,7 @@ public final class Backup implements AutoCloseable {
     private final long appliedIndex;
     private final MessageDigest digest = sha256();
     private final String version;
+    private final boolean withCheckpoints;
     private ClientViews.@Nullable Hold hold;
     /** Null once closed. A stalled call can keep a revoked backup reachable. */
     private @Nullable KeyBucket keys;
@@ -49,7 +50,8 @@ public final class Backup implements AutoCloseable {
     private boolean ended;
     private long returned;
 
-    private Backup(Store.Pinned pinned) {
+    private Backup(Store.Pinned pinned, boolean withCheckpoints) {
+        this.withCheckpoints = withCheckpoints;
         this.view = pinned.view();
         this.appliedIndex = pinned.appliedIndex();
         this.version = Objects.requireNonNullElse(ClusterTable.version(view.backend()), "");
@@ -71,7 +73,7 @@ public final class Backup implements AutoCloseable {
         });
         held.enter();
         try {
-            Backup backup = of(store.pin());
+            Backup backup = of(store.pin(), false);
             backup.hold = held;
             begun.set(backup);
             return backup;
@@ -83,11 +85,19 @@ public final class Backup implements AutoCloseable {
         }
     }
 
-    /** Starts a backup of a view, and takes ownership of the view. */
+    /**
+     * Starts a backup of a view, and takes ownership of the view. Only this backup has the lease checkpoints, because
+     * the log is replayed on it. The others may be restored into etcd, where a checkpoint would shorten a renewed
+     * lease.
+     */
     public static Backup of(Store.Pinned pinned) {
+        return of(pinned, true);
+    }
+
+    private static Backup of(Store.Pinned pinned, boolean withCheckpoints) {
         StoreView view = pinned.view();
         try {
-            return new Backup(pinned);
+            return new Backup(pinned, withCheckpoints);
         } catch (RuntimeException e) {
             view.close();
             throw e;
@@ -96,7 +106,7 @@ public final class Backup implements AutoCloseable {
 
     /** Starts a backup of a backend that no member is using, with scratch files in the given directory. */
     public static Backup of(StorageBackend backend, Disk disk, Path scratch) {
-        return of(Store.open(backend).sortIn(disk, scratch).pin());
+        return of(Store.open(backend).sortIn(disk, scratch).pin(), false);
     }
 
     /**
@@ -114,6 +124,9 @@ public final class Backup implements AutoCloseable {
             KeyBucket bucket = Objects.requireNonNull(keys, "the backup is closed");
             if (bucket.measure()) {
                 EtcdView content = new EtcdView(view, new EtcdView.Position(appliedIndex, view.term()), null);
+                if (!withCheckpoints) {
+                    content = content.withoutCheckpoints();
+                }
                 file = new BboltStream(content.withHistory().buckets(bucket));
                 size = file.size() + TRAILER;
             }

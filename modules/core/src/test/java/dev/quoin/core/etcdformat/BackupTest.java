@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
+import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.store.Compaction;
 import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.Keys;
@@ -81,10 +82,25 @@ class BackupTest {
         }
     }
 
+    @Test
+    void snapshotForClientOmitsLeaseCheckpoints() throws Exception {
+        RandomStore made = new RandomStore(1);
+        made.environment();
+        Path file = directory.resolve("snapshot");
+        write(Backup.of(made.store()), file);
+        try (StoreView view = restored(file).openView()) {
+            assertThat(LeaseTable.find(view.backend(), 2)).isEqualTo(new LeaseTable.Row(2, 120, 0));
+        }
+    }
+
     static void write(Store store, Path file) throws Exception {
+        write(Backup.of(store.pin()), file);
+    }
+
+    private static void write(Backup backup, Path file) throws Exception {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         long size;
-        try (Backup backup = Backup.of(store);
+        try (backup;
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             size = backup.size();
             for (ByteBuffer chunk = backup.next(); chunk != null; chunk = backup.next()) {
