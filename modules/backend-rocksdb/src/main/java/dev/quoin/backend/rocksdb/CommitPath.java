@@ -74,7 +74,7 @@ final class CommitPath {
             long total = committed + batch.getDataSize(); // No race: only the writer thread updates it.
             committed = total;
         } catch (RocksDBException e) {
-            throw store.error(e);
+            throw Errors.ofWrite(store.directory(), e);
         }
         if (committed - flushed > diskSpace.maxUnflushed()) {
             // Advance the counter even if the flush fails on a full disk. The next attempt then happens only after
@@ -119,7 +119,7 @@ final class CommitPath {
                 store.db().write(options, batch);
                 return;
             } catch (RocksDBException e) {
-                if (store.error(e).kind() != StorageException.Kind.FULL) {
+                if (Errors.ofWrite(store.directory(), e).kind() != StorageException.Kind.FULL) {
                     throw e;
                 }
                 lifecycle.gate().check();

@@ -44,6 +44,22 @@ final class Errors {
                 : new StorageException(kind, named, e);
     }
 
+    /**
+     * Converts the error of a write or a flush. RocksDB stores such an error, and returns it for all later writes. It
+     * clears the error only if the cause was {@code ENOSPC}. Any other lack of space, such as {@code EDQUOT}, lasts
+     * until the store is opened again, so it must not have the kind FULL, which callers retry.
+     */
+    static StorageException ofWrite(Path directory, RocksDBException e) {
+        StorageException error = of(directory, e);
+        return error.kind() == Kind.FULL && !isNoSpace(e.getStatus())
+                ? new StorageException(Kind.IO, error.getMessage() + "; RocksDB must be opened again to write", e)
+                : error;
+    }
+
+    private static boolean isNoSpace(@Nullable Status status) {
+        return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+    }
+
     private static Kind kind(Path directory, @Nullable Status status, String message) {
         Status.Code code = status == null ? Status.Code.Undefined : status.getCode();
         if (message.contains("While lock file") || message.contains("lock hold by current process")) {
@@ -52,7 +68,7 @@ final class Errors {
         if (message.contains("No space left")
                 || message.contains("quota exceeded")
                 || message.contains("Compaction too large")
-                || (status != null && status.getSubCode() == Status.SubCode.NoSpace)) {
+                || isNoSpace(status)) {
             return Kind.FULL;
         }
         // If the whole directory is missing, it may only have been moved or unmounted.

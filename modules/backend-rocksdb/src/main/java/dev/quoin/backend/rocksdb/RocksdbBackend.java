@@ -99,7 +99,7 @@ final class RocksdbBackend implements StorageBackend {
                 commits.requireWritable();
                 store.db().flush(flushOptions, store.families().all());
             } catch (RocksDBException e) {
-                throw store.error(e);
+                throw Errors.ofWrite(store.directory(), e);
             }
             commits.flushed(bytes);
             mark.advance(index);

@@ -35,6 +35,7 @@ public final class Workload {
     private static final int MS_SYNC = 4;
     private static final int EIO = 5;
     private static final int ENOSPC = 28;
+    private static final int EDQUOT = 122;
 
     private final Path root = Path.of(System.getProperty(ROOT_PROPERTY));
     private final PrintStream events = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
@@ -61,7 +62,9 @@ public final class Workload {
         /** Syncs and synchronous writes fail with {@code EIO}. */
         SYNC_ERROR,
         /** The process ends instead of syncing. */
-        KILL
+        KILL,
+        /** Writes fail with {@code EDQUOT}. */
+        QUOTA
     }
 
     /** The operations to observe. */
@@ -225,6 +228,9 @@ public final class Workload {
     private int write(Syscall call, int thread, Path file, long[] arguments) throws IOException {
         if (fails(Fault.FULL)) {
             return ENOSPC;
+        }
+        if (fails(Fault.QUOTA)) {
+            return EDQUOT;
         }
         WriteCall write = WriteCall.decode(call, thread, file, arguments);
         if (write.synchronous()) {

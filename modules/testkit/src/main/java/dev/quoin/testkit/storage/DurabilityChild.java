@@ -9,6 +9,8 @@ import dev.quoin.testkit.crash.JavaCommand;
 import dev.quoin.testkit.crash.Workload;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The process that {@link DurabilityTests} observe. It has the arguments of {@link CrashChild}, with a scenario as the
@@ -17,13 +19,18 @@ import java.util.List;
 final class DurabilityChild {
     static final String CHECKPOINT = "checkpoint";
 
+    private static final int QUOTA_POINTS = 8;
+    private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     enum Scenario {
         LIFECYCLE,
         LARGE_SYNC,
         CHECKPOINT,
         DISK_ERRORS,
         KILL_AT_FIRST_FSYNC,
-        KILL_AT_SECOND_FSYNC
+        KILL_AT_SECOND_FSYNC,
+        QUOTA
     }
 
     private final String[] arguments;
@@ -51,6 +58,7 @@ final class DurabilityChild {
                 case LARGE_SYNC -> child.largeSync();
                 case CHECKPOINT -> child.checkpoint();
                 case DISK_ERRORS -> child.diskErrors();
+                case QUOTA -> child.quota();
                 case KILL_AT_FIRST_FSYNC -> child.recoverAndGetKilled(0);
                 case KILL_AT_SECOND_FSYNC -> child.recoverAndGetKilled(1);
             }
@@ -157,6 +165,38 @@ final class DurabilityChild {
             }
         } catch (StorageException e) {
             // The contract recommends that the store stays usable, but does not require it.
+        }
+    }
+
+    private void quota() throws ReflectiveOperationException {
+        for (int successes = 0; successes < QUOTA_POINTS; successes++) {
+            workload.begin("sync() with the disk fault " + Workload.Fault.QUOTA);
+            workload.skipCrashes();
+            script.commitNext(backend);
+            workload.inject(Workload.Fault.QUOTA, successes);
+            long deadline = System.nanoTime() + RECOVERY_NANOS;
+            while (isFull()) {
+                workload.inject(Workload.Fault.NONE, 0);
+                if (System.nanoTime() - deadline > 0) {
+                    throw new AssertionError("sync() still fails with the kind FULL after the quota was lifted");
+                }
+                LockSupport.parkNanos(RETRY_NANOS);
+            }
+            workload.inject(Workload.Fault.NONE, 0);
+            reopen();
+        }
+        commitAndSync(1);
+    }
+
+    private boolean isFull() {
+        try {
+            sync();
+            return false;
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.FULL && e.kind() != StorageException.Kind.IO) {
+                throw new AssertionError("a quota must cause the kind FULL or IO, not " + e.kind() + ": " + e, e);
+            }
+            return e.kind() == StorageException.Kind.FULL;
         }
     }
 

@@ -53,6 +53,16 @@ public interface DurabilityTests extends StorageFixture {
         explore(Scenario.DISK_ERRORS);
     }
 
+    /** Fails the writes of a sync with {@code EDQUOT}, from each of several points on, and then lifts the quota. */
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    @Rule("A store must not keep reporting kind FULL after its writes can succeed again. An error from which it cannot "
+            + "recover must have kind IO.")
+    default void recoversOrFailsAfterQuotaIsLifted() throws Exception {
+        explore(Scenario.QUOTA);
+    }
+
     /** Kills the process before an fsync, so that the next one recovers unsynced data. Then the power fails. */
     @Test
     @Tag("full")

@@ -11,6 +11,7 @@ final class LmdbErrors {
     private static final int READERS_FULL = -30790;
     private static final int MAP_FULL = -30792;
     private static final int VERSION_MISMATCH = -30794;
+    private static final int PANIC = -30795;
     private static final int EIO = 5;
     static final int ENOMEM = 12;
     private static final int ENOSPC = 28;
@@ -28,6 +29,8 @@ final class LmdbErrors {
             case ENOMEM -> new StorageException(Kind.IO, text + " (lower --lmdb-max-size)");
             case ENOSPC, EDQUOT -> new StorageException(Kind.FULL, text);
             case VERSION_MISMATCH -> StorageErrors.incompatible(text);
+            // After a failed write of a meta page, LMDB refuses all transactions until the intact file is opened again.
+            case PANIC -> new StorageException(Kind.IO, text);
             case EIO -> inputOutput(file, text);
             // All other LMDB-specific codes, which are negative, indicate a corrupt file.
             default -> new StorageException(code < 0 ? Kind.CORRUPT : Kind.IO, text);
