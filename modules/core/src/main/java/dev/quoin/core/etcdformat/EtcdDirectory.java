@@ -5,6 +5,7 @@ import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.etcd.files.bbolt.BboltException;
 import dev.quoin.etcd.files.wal.EtcdWal;
 import dev.quoin.etcd.files.wal.WalException;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +111,16 @@ public final class EtcdDirectory implements Closeable {
         return new MemberIdentity(owner.getClusterID(), owner.getNodeID());
     }
 
+    /** Returns the data directory IDs that an export has left, by member ID. */
+    Map<Long, Long> directoryIds() throws IOException {
+        Map<Long, Long> ids = new TreeMap<>(database.directoryIds());
+        Metadata owner = log.owner();
+        if (PrivateFields.isIn(owner)) {
+            ids.put(owner.getNodeID(), PrivateFields.fixed64(owner, 0));
+        }
+        return ids;
+    }
+
     /** Returns the index of the last entry that the database has applied. */
     public long index() {
         return index;
@@ -143,7 +155,7 @@ public final class EtcdDirectory implements Closeable {
      * @param configuration the Raft configuration at {@link #index}
      */
     public LogSeed seed(Membership configuration) throws IOException {
-        Map<Long, Long> directoryIds = database.directoryIds();
+        Map<Long, Long> directoryIds = directoryIds();
         HardState state = log.state();
         Iterator<dev.quoin.protocol.raft.Entry> entries = log.entriesAfter(index);
         return new LogSeed(

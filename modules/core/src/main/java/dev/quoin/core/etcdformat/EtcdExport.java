@@ -12,6 +12,7 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.etcd.files.bbolt.BboltStream;
 import dev.quoin.etcd.files.wal.EtcdWalWriter;
 import dev.quoin.protocol.internal.Metadata;
@@ -152,11 +153,14 @@ public final class EtcdExport {
     }
 
     private void log(Path wal) throws IOException {
-        Metadata ids = Metadata.newBuilder()
+        Metadata.Builder ids = Metadata.newBuilder()
                 .setNodeID(owner.identity().memberId())
-                .setClusterID(owner.identity().clusterId())
-                .build();
-        try (EtcdWalWriter out = new EtcdWalWriter(wal, ids)) {
+                .setClusterID(owner.identity().clusterId());
+        if (owner.directoryId() != 0) {
+            // A snapshot from a peer replaces etcd's database, but etcd copies this record into every WAL file.
+            PrivateFields.fixed64(ids, owner.directoryId());
+        }
+        try (EtcdWalWriter out = new EtcdWalWriter(wal, ids.build())) {
             if (position.index() > 0) {
                 out.snapshot(Snapshot.newBuilder()
                         .setIndex(position.index())

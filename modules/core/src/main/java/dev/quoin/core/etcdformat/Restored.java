@@ -102,6 +102,14 @@ public final class Restored {
         Membership configuration = etcd.configuration();
         Restorer.Target target = new Restorer.Target(etcd.index(), etcd.term(), 0, null, configuration);
         Restorer.run(etcd.database(), backend, target, progress);
+        long member = etcd.identity().memberId();
+        long directoryId = etcd.directoryIds().getOrDefault(member, 0L);
+        if (directoryId != 0) {
+            try (WriteTxn txn = backend.begin()) {
+                ClusterTable.directoryId(txn, member, directoryId);
+                txn.commit(backend.appliedIndex());
+            }
+        }
         StateRules.takeOver(backend);
         ImportMark.write(backend, etcd.lastIndex());
         return etcd.seed(configuration);

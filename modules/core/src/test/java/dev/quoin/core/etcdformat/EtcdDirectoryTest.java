@@ -286,6 +286,32 @@ class EtcdDirectoryTest {
         }
     }
 
+    @Test
+    void exportedMemberKeepsDirectoryIdAfterEtcdReplacesItsDatabase() throws IOException {
+        RandomStore made = new RandomStore(1);
+        made.environment();
+        EtcdExport.Owner owner = new EtcdExport.Owner(new MemberIdentity(2, MEMBER), 77);
+        EtcdExport.run(
+                made.store().backend(),
+                new EmptyLog(1, 3, 0),
+                owner,
+                SimHost.alone(1).disk(),
+                directory,
+                "3.6.0",
+                (bytes, of) -> {});
+        Files.delete(snap.resolve("db"));
+        database(snap.resolve("db"), 1);
+
+        StorageBackend imported = RandomStore.backend();
+        try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
+            Restored.takeOver(etcd, imported, bytes -> {});
+        }
+
+        try (ReadView view = imported.openView()) {
+            assertThat(ClusterTable.directoryId(view, MEMBER)).isEqualTo(77);
+        }
+    }
+
     private record EmptyLog(long commitIndex, long term, long vote) implements LogReader {
         @Override
         public void forEach(Consumer<LoggedEntry> visitor) {}
