@@ -5,9 +5,10 @@ import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.core.cluster.ClusterTable;
-import dev.quoin.core.cluster.DirectoryIdField;
+import dev.quoin.core.cluster.MemberAttributes;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.cluster.SharedIds;
 import dev.quoin.core.propose.PendingRequests;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
@@ -15,8 +16,6 @@ import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.internal.InternalRaftRequest;
-import dev.quoin.protocol.membership.Attributes;
-import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
 import dev.quoin.protocol.rpc.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs a member's periodic maintenance, a few times a second: it publishes the member's name and client URLs to the
- * cluster, checks the quota, and times out pending requests.
+ * Runs a member's periodic maintenance, a few times a second: it publishes the member's name, client URLs and
+ * {@link SharedIds} to the cluster, checks the quota, and times out pending requests.
  */
 public final class PeriodicMaintenance {
 
@@ -36,6 +35,9 @@ public final class PeriodicMaintenance {
     private static final long FIRST_TICK = 2_000_000L;
     /** A lost proposal of the member's attributes is retried after this many ticks. */
     private static final int RETRY_TICKS = 25;
+
+    /** The interval at which a member looks for new requests for IDs while one is open, as during a migration. */
+    private static final long SHARING_TICK = 20_000_000L;
 
     private final Clock clock;
     private final Store store;
@@ -50,7 +52,7 @@ public final class PeriodicMaintenance {
     private final CompletableFuture<Void> idMismatch = new CompletableFuture<>();
     private BooleanSupplier isBehind = () -> false;
     private boolean published;
-
+    private boolean isPublishing;
     private int ticksUntilRetry;
     private long seenIndex;
 
@@ -78,6 +80,9 @@ public final class PeriodicMaintenance {
     public void start(BooleanSupplier isBehind) {
         this.isBehind = isBehind;
         agent.offer(this::tick);
+        if (info.directoryId() != 0) {
+            whenReady(this::shareIds);
+        }
     }
 
     /** Runs a task if the state has another data directory ID for this member, which can then never become ready. */
@@ -135,13 +140,33 @@ public final class PeriodicMaintenance {
             Member self = ClusterTable.member(view.backend(), info.id());
             long recorded = ClusterTable.directoryId(view.backend(), info.id());
             published = self != null && isKnownAs(self) && recorded == info.directoryId();
-            // Without a quorum, there may be no peer that reports the mismatch.
-            if (recorded != 0 && recorded != info.directoryId() && !consensus.needsQuorum()) {
-                idMismatch.complete(null);
+            if (recorded != 0 && recorded != info.directoryId()) {
+                // This member must not publish, because a peer that lacks the recorded ID would accept the new one.
+                // Without a quorum, there may be no peer that reports the mismatch.
+                if (!consensus.needsQuorum()) {
+                    idMismatch.complete(null);
+                }
             } else if (self != null && !published) {
                 publish();
             }
         }
+    }
+
+    /** Begins after this member has caught up, so that it does not ask for IDs that are in its backlog. */
+    private void shareIds() {
+        long pause;
+        try (StoreView view = store.openView()) {
+            long recorded = ClusterTable.directoryId(view.backend(), info.id());
+            if (!isPublishing
+                    && consensus.status().leaderId() != 0
+                    && (recorded == 0 || recorded == info.directoryId())
+                    && ClusterTable.member(view.backend(), info.id()) != null
+                    && (recorded == 0 || SharedIds.isDue(view.backend()))) {
+                publish();
+            }
+            pause = SharedIds.hasOpenRequest(view.backend()) ? SHARING_TICK : IDLE_TICK;
+        }
+        agent.schedule(pause, this::shareIds);
     }
 
     private boolean isKnownAs(Member self) {
@@ -149,16 +174,18 @@ public final class PeriodicMaintenance {
     }
 
     private void publish() {
-        ClusterMemberAttrSetRequest request = ClusterMemberAttrSetRequest.newBuilder()
-                .setMemberID(info.id())
-                .setMemberAttributes(
-                        Attributes.newBuilder().setName(info.name()).addAllClientUrls(info.clientUrls()))
-                .build();
-        Proposal proposal = Proposal.own(
-                InternalRaftRequest.CLUSTER_MEMBER_ATTR_SET_FIELD_NUMBER,
-                DirectoryIdField.with(request, info.directoryId()).toByteArray());
+        byte[] request;
+        try (StoreView view = store.openView()) {
+            request = MemberAttributes.request(info, view.backend()).toByteArray();
+        }
         ticksUntilRetry = RETRY_TICKS;
-        proposer.propose(proposal, outcome -> agent.offer(() -> ticksUntilRetry = 0));
+        isPublishing = true;
+        proposer.propose(
+                Proposal.own(InternalRaftRequest.CLUSTER_MEMBER_ATTR_SET_FIELD_NUMBER, request),
+                outcome -> agent.schedule(0, () -> {
+                    ticksUntilRetry = 0;
+                    isPublishing = false;
+                }));
     }
 
     private void notifyIfReady() {
