@@ -1,5 +1,6 @@
 package dev.quoin.testkit.cluster;
 
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.Entry;
 import dev.quoin.api.consensus.MemberChange;
@@ -16,6 +17,7 @@ import dev.quoin.testkit.history.Operations;
 import dev.quoin.testkit.history.StateHistory;
 import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.host.Simulation;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +42,16 @@ final class Checks implements Violations {
     final LeaseHistory leases = new LeaseHistory(this);
     final StateHistory states = new StateHistory(this);
     private final boolean hasSmallQuota;
+    private final boolean hasImports;
 
     /** The IDs of the members for which a fault justifies an alarm, by the type of the alarm. */
     private final Set<Map.Entry<AlarmType, Long>> justifiedAlarms = new HashSet<>();
 
     /** Replays each entry of the ledger into the checks of a recovered cluster. */
     private final NavigableMap<Long, Consumer<Checks>> replays = new TreeMap<>();
+
+    /** Replays the entries from before the last restore, whose indexes belong to another log. */
+    private final List<Consumer<Checks>> restoredState = new ArrayList<>();
 
     /** The checks of the cluster whose log this cluster continues. */
     private @Nullable Checks predecessor;
@@ -58,7 +64,8 @@ final class Checks implements Violations {
     private long grants;
     private BiConsumer<MemberChange, Long> onChange = (change, index) -> {};
 
-    Checks(Simulation simulation, Trace trace, List<Table> tables, boolean hasSmallQuota) {
+    Checks(Simulation simulation, Trace trace, List<Table> tables, boolean hasSmallQuota, boolean hasImports) {
+        this.hasImports = hasImports;
         this.hasSmallQuota = hasSmallQuota;
         this.simulation = simulation;
         this.trace = trace;
@@ -81,6 +88,11 @@ final class Checks implements Violations {
         justifiedAlarms.add(Map.entry(type, memberId));
     }
 
+    /** Adopts the state with which the log of a lost cluster began. */
+    void inheritRestoredState(Checks lost) {
+        lost.restoredState.forEach(replay -> replay.accept(this));
+    }
+
     /** Adopts the entries of a lost cluster up to an index. */
     void inherit(Checks lost, long index) {
         predecessor = lost;
@@ -93,17 +105,34 @@ final class Checks implements Violations {
     /** Begins the log of a restored cluster. */
     void restored() {
         restored = true;
+        restoredState.addAll(replays.values());
+        restoredState.add(Checks::restored);
+        replays.clear();
         ledger.restartLog();
     }
 
     private void command(String member, Entry entry) {
         replays.putIfAbsent(entry.index(), heir -> heir.command(member, entry));
         revoking = 0;
-        ledger.command(member, entry.index(), entry.term(), entry.command());
+        ledger.command(member, entry.index(), entry.term(), hasImports ? asImported(entry.command()) : entry.command());
         // An alarm or a missing permission can make a revocation fail.
         if (revoking != 0 && !ledger.store().leases().contains(revoking)) {
             leases.ended(revoking, simulation.now());
         }
+    }
+
+    /** Reduces a command to what an export and an import keep. They rewrite attributes and the cluster version. */
+    private static byte[] asImported(byte[] command) {
+        InternalRaftRequest request = Reply.parse(InternalRaftRequest.parser(), command);
+        if (!request.hasClusterMemberAttrSet() && !request.hasClusterVersionSet()) {
+            return command;
+        }
+        InternalRaftRequest.Builder kept =
+                Reply.parse(DiscardUnknownFieldsParser.wrap(InternalRaftRequest.parser()), command).toBuilder();
+        if (kept.hasClusterVersionSet()) {
+            kept.getClusterVersionSetBuilder().clearVer();
+        }
+        return kept.build().toByteArray();
     }
 
     private void change(String member, long index, long term, MemberChange change, boolean accepted) {

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulation of one seed, in one thread and in virtual time. The run bootstraps a cluster and lets clients use it
- * while it injects the faults of its {@link Scenario}. It then removes all faults, and waits until all members agree,
- * all watches are complete and all leases have ended. The same seed produces the same run.
+ * A simulation of one seed, in one thread and in virtual time. The run creates a cluster as its {@link Origin} says,
+ * and lets clients use it while it injects the faults of its {@link Scenario}. It then removes all faults, and waits
+ * until all members agree, all watches are complete and all leases have ended. The same seed produces the same run.
  */
 public final class ClusterRun {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -36,11 +36,16 @@ public final class ClusterRun {
     private final StreamClient streams;
     private @Nullable LostDisks lostDisks;
     private final int founders;
+
+    /** The number of voters with which the faults begin. */
+    private final int size;
+
     private final List<WatchClient> watchers = new ArrayList<>();
     private final List<Client> users = new ArrayList<>();
     private final List<LongLeaseClient> longLeases = new ArrayList<>();
 
-    private ClusterRun(World world, Roster roster) {
+    private ClusterRun(World world, Roster roster, int size) {
+        this.size = size;
         this.seed = world.simulation.seed();
         this.world = world;
         this.random = world.simulation.random("run" + world.suffix);
@@ -57,9 +62,14 @@ public final class ClusterRun {
      */
     public static SeedResult run(long seed, MemberFactory factory, int traceLines) {
         World world = new World(seed, factory, traceLines);
-        ClusterRun run = new ClusterRun(world, bootstrap(world));
+        RandomGenerator random = world.simulation.random("founders");
+        int size = size(world, random);
+        ClusterRun run = new ClusterRun(world, bootstrap(world, size, random), size);
         @Nullable String violation = null;
         try {
+            if (world.origin.hasPredecessor()) {
+                run = run.replace();
+            }
             run.runAllPhases();
         } catch (AssertionError | RuntimeException e) {
             violation = describe(e);
@@ -95,9 +105,9 @@ public final class ClusterRun {
         return new SeedResult(seed, violation, world.simulation.fingerprint(), world.trace.lines(), stats);
     }
 
-    private static Roster bootstrap(World world) {
-        RandomGenerator random = world.simulation.random("founders");
-        int size = switch (world.scenario) {
+    private static int size(World world, RandomGenerator random) {
+        return switch (world.scenario) {
+            case RESTORED_VOLUMES, FORKED_HISTORY -> Scenario.turn(world.simulation.seed()) % 2 == 0 ? 3 : 5;
             case SOLE_VOTER -> 1;
             case STALE_MEMBER_LISTS -> 3;
             case DIVERGED_MEMBER -> random.nextBoolean() ? 1 : random.nextInt(2, 6);
@@ -105,35 +115,67 @@ public final class ClusterRun {
             case MIXED, LARGE_REQUESTS -> random.nextBoolean() ? 3 : random.nextInt(1, 6);
             default -> random.nextBoolean() ? 3 : random.nextInt(3, 6);
         };
+    }
+
+    private static Roster bootstrap(World world, int size, RandomGenerator random) {
         world.trace.add(
                 "plan",
-                () -> size + " founders, "
+                () -> size + " voters, " + world.origin + ", "
                         + Stream.of(Feature.values()).filter(world::has).toList());
-        world.punctual(world.founders(size), random).forEach(world::add);
+        List<MemberSite> sites = switch (world.origin) {
+            case FOUNDED -> world.punctual(world.founders(size), random);
+            case GROWN -> world.founders(1);
+            case MIGRATED, UPGRADED -> world.founders(size);
+            case RESTORED, FORCED -> world.founders(random.nextInt(1, 4));
+        };
+        if (world.origin == Origin.MIGRATED) {
+            sites.forEach(MemberSite::foundAsEtcd);
+        }
+        sites.forEach(world::add);
         return new Roster(world, world.members.getFirst().site().identity().clusterId());
+    }
+
+    /** Lets clients use the predecessor of a restored or forced cluster, and returns the run of that cluster. */
+    private ClusterRun replace() {
+        world.members.forEach(roster::start);
+        startClients();
+        world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
+        world.simulation.runFor(Duration.ofMillis(random.nextInt(1500)));
+        boolean restores = world.origin == Origin.RESTORED;
+        world.simulation.runUntil("a snapshot is saved", () -> !restores || !world.savedSnapshot.isEmpty(), TIMEOUT);
+        world.ended = true;
+        World next = world.successor("");
+        Recovery recovery = new Recovery(world, next);
+        Roster members =
+                restores ? recovery.restore(size) : recovery.force(world.members.get(random.nextInt(founders)));
+        return new ClusterRun(next, Objects.requireNonNull(members, "the survivor refuses to force a cluster"), size);
     }
 
     private void runAllPhases() {
         world.members.forEach(roster::start);
+        startClients();
+        world.shown.start();
+        if (world.suffix.isEmpty()) {
+            new OriginScript(world, roster).run(size);
+        }
         if (world.scenario == Scenario.SLOW_LINKS) {
             world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
             // Choose the latency so that a follower's read takes about a second. The read needs two round trips with
             // five members, and one with three.
-            world.network.setLatency(Duration.ofMillis(random.nextInt(200, 300) * (founders == 5 ? 1L : 2L)));
+            world.network.setLatency(Duration.ofMillis(random.nextInt(200, 300) * (size == 5 ? 1L : 2L)));
         }
-        startClients();
+        startScenarioClients();
         if (world.scenario == Scenario.LONG_LEASES) {
             skipToCheckpoint();
         }
         checkConfigurations();
-        world.shown.start();
         nemesis.start();
         if (world.has(Feature.REPAIR) && !world.scenario.hasFixedMembers()) {
             lostDisks = new LostDisks(world, roster, users.stream().anyMatch(MembershipClient.class::isInstance));
             lostDisks.start();
         }
         world.simulation.runFor(Duration.ofMillis(faultMillis() / (world.has(Feature.RECOVERY) ? 2 : 1)));
-        world.ended = world.has(Feature.RECOVERY) && world.suffix.isEmpty();
+        world.ended = world.awaitsDisaster();
         nemesis.stop();
         if (lostDisks != null) {
             lostDisks.stop();
@@ -160,6 +202,11 @@ public final class ClusterRun {
         if (endsWithCopy()) {
             new CopyScript(world, roster).run();
             settle();
+        } else if (endsWithWipe()) {
+            new WipeScript(world, roster).run();
+            settle();
+        } else if (world.scenario.restoresVolumes() && world.factory.refusesCopies()) {
+            new VolumeSnapshots(world, roster).run();
         } else if (world.scenario == Scenario.DIVERGED_MEMBER) {
             new DivergenceScript(world, roster).run();
             awaitAgreement();
@@ -173,26 +220,34 @@ public final class ClusterRun {
         }
     }
 
-    /** The script needs puts, which a full store refuses. */
     private boolean endsWithCopy() {
-        return world.scenario == Scenario.MIXED
-                && !world.has(Feature.QUOTAS)
+        return world.scenario == Scenario.MIXED && mayReplaceDisk();
+    }
+
+    private boolean endsWithWipe() {
+        return world.scenario != Scenario.SLOW_LINKS && !world.scenario.isScripted() && mayReplaceDisk();
+    }
+
+    /** The scripts need puts, which a full store refuses. */
+    private boolean mayReplaceDisk() {
+        return !world.has(Feature.QUOTAS)
                 && world.factory.refusesCopies()
                 && roster.voters().size() >= 3
                 && agree();
     }
 
     private void recover() {
-        World next = new World(world);
+        World next = world.successor("r");
         Roster members = new Recovery(world, next).run(roster.members());
         if (members != null) {
-            new ClusterRun(next, members).runAllPhases();
+            new ClusterRun(next, members, size).runAllPhases();
         }
     }
 
     private int faultMillis() {
         return switch (world.scenario) {
-            case FAULTY_MEMBER, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS -> random.nextInt(1000, 4000);
+            case FAULTY_MEMBER, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS, RESTORED_VOLUMES, FORKED_HISTORY ->
+                random.nextInt(1000, 4000);
             case LONG_LEASES, INSTALLING_LEADER, LARGE_REQUESTS -> random.nextInt(4000, 7000);
             default -> random.nextInt(5000, 12_000);
         };
@@ -227,7 +282,7 @@ public final class ClusterRun {
 
     private void serveWithFaultyMember() {
         world.simulation.runUntil("all members are ready", this::isServing, TIMEOUT);
-        ClusterMember any = world.members.get(random.nextInt(founders));
+        ClusterMember any = world.members.get(random.nextInt(size));
         ClusterMember faulty = random.nextInt(4) == 0 ? any : world.leaderOr(any);
         List<PermanentFault> faults = List.of(PermanentFault.values());
         PermanentFault fault = faults.get(random.nextInt(faults.size()));
@@ -299,13 +354,6 @@ public final class ClusterRun {
         for (int i = 0; i < LEASE_CLIENTS; i++) {
             users.add(new LeaseClient(world, i));
         }
-        boolean changesMembers = switch (world.scenario) {
-            case OVERTAKING_SNAPSHOTS, SOLE_VOTER -> true;
-            default -> !world.scenario.hasFixedMembers() && random.nextBoolean();
-        };
-        for (int i = random.nextInt(MAX_OPERATORS); changesMembers && i >= 0; i--) {
-            users.add(new MembershipClient(world, roster, i));
-        }
         for (boolean election : new boolean[] {false, true}) {
             for (int i = random.nextInt(3) == 0 ? CONTENDERS : 0; i > 0; i--) {
                 users.add(new LockClient(world, i, election));
@@ -324,15 +372,28 @@ public final class ClusterRun {
                 || world.scenario == Scenario.FULL_VOLUME) {
             users.add(streams);
         }
-        for (int i = 0; world.scenario == Scenario.LONG_LEASES && i < LONG_LEASE_CLIENTS; i++) {
-            longLeases.add(new LongLeaseClient(world, LEASE_CLIENTS + i));
-        }
         for (int i = 0; i < WATCH_CLIENTS; i++) {
             watchers.add(new WatchClient(world, i));
         }
-        users.forEach(this::start);
-        longLeases.forEach(Client::start);
+        users.forEach(Client::start);
         watchers.forEach(Client::start);
+    }
+
+    /** Starts the clients that would disturb the {@link OriginScript}. */
+    private void startScenarioClients() {
+        boolean changesMembers = switch (world.scenario) {
+            case OVERTAKING_SNAPSHOTS, SOLE_VOTER -> true;
+            default -> !world.scenario.hasFixedMembers() && random.nextBoolean();
+        };
+        for (int i = random.nextInt(MAX_OPERATORS); changesMembers && i >= 0; i--) {
+            MembershipClient operator = new MembershipClient(world, roster, i);
+            users.add(operator);
+            start(operator);
+        }
+        for (int i = 0; world.scenario == Scenario.LONG_LEASES && i < LONG_LEASE_CLIENTS; i++) {
+            longLeases.add(new LongLeaseClient(world, LEASE_CLIENTS + i));
+        }
+        longLeases.forEach(Client::start);
     }
 
     /** Polls, because the condition is too expensive to evaluate after every task. */
@@ -350,13 +411,11 @@ public final class ClusterRun {
     }
 
     /**
-     * Starts a client. A new member's snapshot stops the leader's log compaction for longer than a run lasts. If
+     * Starts an operator. A new member's snapshot stops the leader's log compaction for longer than a run lasts. If
      * lagging members must need snapshots too, operators therefore begin with the first fault.
      */
-    private void start(Client client) {
-        if (client instanceof MembershipClient
-                && world.scenario == Scenario.OVERTAKING_SNAPSHOTS
-                && nemesis.count() == 0) {
+    private void start(MembershipClient client) {
+        if (world.scenario == Scenario.OVERTAKING_SNAPSHOTS && nemesis.count() == 0) {
             world.later(random, 20, () -> start(client));
         } else {
             client.start();

@@ -32,10 +32,11 @@ final class FinalComparison {
     void run() {
         for (ClusterMember member : roster.members()) {
             try (var state = member.running().openState()) {
-                long digest = StateDigest.of(state, world.factory.replicatedTables());
+                long digest = StateDigest.of(state, world.comparedTables());
                 world.checks.states.state(member.name(), world.checks.ledger.lastIndex(), digest);
             }
         }
+        new MetadataComparison(world).await(roster.members());
         roster.members().forEach(member -> read(member, true));
         // As in etcd, a learner serves only serializable reads.
         List<ClusterMember> voters = roster.votingMembers();

@@ -24,7 +24,6 @@ final class Liveness {
     private final World world;
     private final String fault;
     private final Duration limit;
-    private int attempts;
 
     private record Success<T>(T request, Reply reply) {}
 
@@ -45,7 +44,7 @@ final class Liveness {
                     EtcdMethods.KV_PUT,
                     () -> PutRequest.newBuilder()
                             .setKey(KEY)
-                            .setValue(ByteString.copyFromUtf8("probe-" + attempts))
+                            .setValue(ByteString.copyFromUtf8("probe-" + world.suffix + ++world.probes))
                             .build());
             operations.put(began, put.request(), put.reply().as(PutResponse.parser()));
             began = operations.begin();
@@ -95,7 +94,6 @@ final class Liveness {
         String what = member.name() + " serves " + method + " while " + fault;
         long deadline = world.simulation.now() + limit.toNanos();
         while (true) {
-            attempts++;
             T request = requests.get();
             Reply[] replies = new Reply[1];
             member.call(method, request, reply -> replies[0] = reply);

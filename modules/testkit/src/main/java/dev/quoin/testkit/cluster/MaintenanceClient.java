@@ -47,7 +47,7 @@ final class MaintenanceClient extends Client {
             send(member, EtcdMethods.MAINTENANCE_ALARM, disarm(alarms.get(random.nextInt(alarms.size()))));
         } else if (dice < 4 && world.has(Feature.QUOTAS)) {
             restrict(member);
-        } else if (dice == 11 || dice > 8 && world.has(Feature.RECOVERY)) {
+        } else if (dice == 11 || dice > 8 && world.awaitsDisaster()) {
             saveSnapshot(member);
         } else {
             inspect(member);

@@ -4,10 +4,12 @@ import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.Table;
 import dev.quoin.testkit.history.Violations;
 import dev.quoin.testkit.host.SimHost;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -83,8 +85,49 @@ public interface MemberFactory {
         return Set.of();
     }
 
+    /** Returns the origins that seeds may draw. The set must not be empty. */
+    default Set<Origin> origins() {
+        return Set.of(Origin.FOUNDED);
+    }
+
     /**
-     * Fills the empty machine of a founder from a snapshot file. Called only with {@link Feature#RECOVERY}.
+     * Returns the {@linkplain #replicatedTables replicated tables} that stay identical if a member's data passes
+     * through etcd's format. Called only with {@link Origin#MIGRATED}.
+     */
+    default List<Table> tablesKeptByEtcd() {
+        return replicatedTables();
+    }
+
+    /** Returns the replicated state outside the replicated tables, by name. Members must soon agree on it. */
+    default Map<String, String> metadata(ReadView state) {
+        return Map.of();
+    }
+
+    /**
+     * Converts the data of a stopped member, and calls {@link MemberSite#runEtcd} or {@link MemberSite#runQuoin}.
+     * Called only with {@link Origin#MIGRATED}.
+     */
+    default void migrate(MemberSite site, boolean toEtcd) {
+        throw new UnsupportedOperationException("these members cannot be migrated");
+    }
+
+    /**
+     * Leaves a stopped member with the state that the previous release would have. Called only with
+     * {@link Origin#UPGRADED}.
+     *
+     * @param migratedEarlier the members that the previous release has migrated from etcd before this one
+     */
+    default void revertToPreviousRelease(MemberSite site, List<Long> migratedEarlier) {}
+
+    /**
+     * Tells the factory {@linkplain #forCluster of a cluster}, before any member starts, that the disks are snapshots
+     * from different times. They may hold committed entries that no majority has any longer.
+     */
+    default void rolledBack(List<MemberSite> sites) {}
+
+    /**
+     * Fills the empty machine of a founder from a snapshot file. Called only with {@link Feature#RECOVERY} or
+     * {@link Origin#RESTORED}.
      *
      * @return the index of the last entry that the snapshot includes
      */

@@ -23,6 +23,8 @@ public final class MemberSite {
     private final MemoryMedium medium = new MemoryMedium();
     private List<KnownPeer> known;
     private long address;
+    private long directoryId;
+    private boolean runsEtcd;
     private boolean forcesNewCluster;
     private boolean awaitsRestore;
     private boolean failedCheck;
@@ -35,18 +37,21 @@ public final class MemberSite {
      *
      * @param founders the cluster's initial members if this member is one of them, otherwise empty
      * @param known the other members, as discovered by a joining member
+     * @param directoryId a number that no other data directory has
      */
     MemberSite(
             String name,
             MemberIdentity identity,
             List<KnownPeer> founders,
             List<KnownPeer> known,
+            long directoryId,
             Simulation simulation,
             SimNetwork network) {
         this.name = name;
         this.identity = identity;
         this.founders = founders;
         this.known = known;
+        this.directoryId = directoryId;
         this.address = identity.memberId();
         this.network = network;
         this.host = new SimHost(simulation, name);
@@ -75,19 +80,62 @@ public final class MemberSite {
     }
 
     /**
-     * Returns another machine with the disks of this one, which must run no process.
+     * Returns another machine with the disks of this one, as a volume snapshot has them.
      *
      * @param at its address in the network
      */
     MemberSite copy(String copyName, long at) {
-        MemberSite copy = new MemberSite(copyName, identity, founders, List.of(), host.simulation(), network);
+        MemberSite copy =
+                new MemberSite(copyName, identity, founders, List.of(), directoryId, host.simulation(), network);
         copy.address = at;
         copy.awaitsRestore = awaitsRestore;
         copy.store = store;
         copy.lastStore = lastStore;
+        // The disk has what a task wrote after it had waited for a sync, so that sync must complete too.
+        medium.finishSyncs();
         medium.copyStore(storeFolder(store), copy.medium);
         copy.host.disk().copyFrom(host.disk());
         return copy;
+    }
+
+    /** Returns a machine with the configuration of this one, and empty disks. */
+    MemberSite wiped(List<KnownPeer> others) {
+        List<KnownPeer> discovered = founders.isEmpty() ? others : List.of();
+        long newId = host.random("wiped directory").nextLong();
+        return new MemberSite(name + "-wiped", identity, founders, discovered, newId, host.simulation(), network);
+    }
+
+    /** Returns the data directory ID, which a copy shares. It is 0 if only etcd has used the directory. */
+    public long directoryId() {
+        return directoryId;
+    }
+
+    /** Returns true if the member's processes must behave as etcd. */
+    public boolean runsEtcd() {
+        return runsEtcd;
+    }
+
+    /** Makes an empty machine an etcd member. */
+    void foundAsEtcd() {
+        directoryId = 0;
+        runEtcd();
+    }
+
+    /** Makes the next processes etcd members, whose links use etcd's protocol. */
+    public void runEtcd() {
+        runsEtcd = true;
+        network.speakAsEtcd(identity.memberId(), true);
+    }
+
+    /**
+     * Makes the next processes Quoin members.
+     *
+     * @param importedId the data directory ID that the import has found, or 0 to draw a new one
+     */
+    public void runQuoin(long importedId) {
+        runsEtcd = false;
+        directoryId = importedId == 0 ? host.random("imported directory").nextLong() : importedId;
+        network.speakAsEtcd(identity.memberId(), false);
     }
 
     /** Returns the machine's address in the network. It is the member ID, unless the machine holds a copy. */

@@ -102,7 +102,14 @@ final class Nemesis {
 
     private List<Fault> choose() {
         return switch (world.scenario) {
-            case MIXED, FAULTY_MEMBER, SLOW_LINKS, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS -> chooseAtRandom();
+            case MIXED,
+                    FAULTY_MEMBER,
+                    SLOW_LINKS,
+                    FULL_VOLUME,
+                    DIVERGED_MEMBER,
+                    STALE_MEMBER_LISTS,
+                    RESTORED_VOLUMES,
+                    FORKED_HISTORY -> chooseAtRandom();
             case LARGE_REQUESTS ->
                 List.of(
                         Fault.KILL,

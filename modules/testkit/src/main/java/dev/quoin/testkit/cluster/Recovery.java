@@ -22,7 +22,7 @@ final class Recovery {
     Recovery(World lost, World world) {
         this.lost = lost;
         this.world = world;
-        this.random = world.simulation.random("recovery");
+        this.random = world.simulation.random("recovery" + world.suffix);
     }
 
     /** Returns the members of the new cluster, or null if nothing is left from which it could be recovered. */
@@ -30,16 +30,25 @@ final class Recovery {
     Roster run(List<ClusterMember> members) {
         ClusterMember survivor =
                 World.any(members.stream().filter(ClusterMember::hasServed).toList(), random);
-        lost.fault("destroys the cluster");
-        lost.members.stream().filter(member -> !member.isRetired()).forEach(ClusterMember::crash);
         if (!lost.savedSnapshot.isEmpty() && random.nextBoolean()) {
-            return restore();
+            return restore(random.nextInt(1, 4));
         }
-        return survivor == null ? null : force(survivor);
+        if (survivor == null) {
+            destroy();
+            return null;
+        }
+        return force(survivor);
     }
 
-    private Roster restore() {
-        List<MemberSite> sites = world.founders(random.nextInt(1, 4));
+    private void destroy() {
+        lost.fault("destroys the cluster");
+        lost.members.stream().filter(member -> !member.isRetired()).forEach(ClusterMember::crash);
+    }
+
+    /** Restores the last saved snapshot on the given number of members. */
+    Roster restore(int size) {
+        destroy();
+        List<MemberSite> sites = world.founders(size);
         world.trace.add("op", () -> "restores a snapshot on " + sites.size() + " members");
         long index = 0;
         // The operator may forget a machine, which then starts empty.
@@ -49,15 +58,21 @@ final class Recovery {
         }
         world.checks.inherit(lost.checks, index);
         world.checks.restored();
+        world.restoredFounders = sites.stream()
+                .map(site -> new KnownPeer(
+                        site.identity().memberId(),
+                        site.name(),
+                        KnownPeer.named(site.name()).url()))
+                .toList();
         Roster roster = new Roster(world, sites.getFirst().identity().clusterId());
-        for (MemberSite site : sites) {
-            roster.restored(KnownPeer.named(site.name()), site.identity().memberId());
-        }
         restored.forEach(world::add);
         return roster;
     }
 
-    private @Nullable Roster force(ClusterMember survivor) {
+    /** Forces a new cluster on a survivor. Returns null if that member refuses. */
+    @Nullable
+    Roster force(ClusterMember survivor) {
+        destroy();
         world.trace.add("op", () -> "forces a new cluster on " + survivor.name());
         MemberSite site = survivor.site();
         Roster roster = new Roster(world, site.identity().clusterId());

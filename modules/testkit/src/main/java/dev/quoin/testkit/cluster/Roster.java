@@ -56,6 +56,11 @@ final class Roster {
         this.random = world.simulation.random("operator");
         this.clusterId = clusterId;
         world.checks.onChange((change, index) -> changed(change));
+        // The log of a restored cluster has no entries that add its founders.
+        for (KnownPeer founder : world.restoredFounders) {
+            entries.put(founder.id(), new MemberEntry(founder, false));
+            world.later(random, 800, () -> ensure(founder.id()));
+        }
     }
 
     List<Long> voters() {
@@ -147,12 +152,6 @@ final class Roster {
     /** Sets a listener that is called after a process has started. */
     void onStart(Consumer<ClusterMember> wanted) {
         onStart = wanted;
-    }
-
-    /** Records a founder of a restored cluster, whose log has no entry that adds it. */
-    void restored(KnownPeer founder, long id) {
-        entries.put(id, new MemberEntry(new KnownPeer(id, founder.name(), founder.url()), false));
-        world.later(random, 800, () -> ensure(id));
     }
 
     /** Stops creating machines for new members with this URL. */
@@ -276,13 +275,8 @@ final class Roster {
                 admitted.identity().clusterId() == clusterId && (id == peer.id() || isReplacement),
                 () -> peer.name() + " was admitted under a wrong identity: " + admitted.identity());
         world.network.locate(peer.url(), id);
-        MemberSite site = new MemberSite(
-                peer.name(),
-                admitted.identity(),
-                admitted.founds() ? world.founders : List.of(),
-                admitted.known(),
-                world.simulation,
-                world.network);
+        MemberSite site = world.newSite(
+                peer.name(), admitted.identity(), admitted.founds() ? world.founders : List.of(), admitted.known());
         site.awaitRestore(admitted.awaitsRestore());
         ClusterMember member = world.add(site);
         start(member);
@@ -299,8 +293,7 @@ final class Roster {
         world.network.locate(entry.peer.url(), id);
         List<KnownPeer> known = new ArrayList<>();
         entries.values().forEach(other -> known.add(other.peer));
-        ClusterMember member = world.add(new MemberSite(
-                name, new MemberIdentity(clusterId, id), List.of(), known, world.simulation, world.network));
+        ClusterMember member = world.add(world.newSite(name, new MemberIdentity(clusterId, id), List.of(), known));
         start(member);
         return member;
     }

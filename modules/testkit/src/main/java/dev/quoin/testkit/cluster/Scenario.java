@@ -8,7 +8,7 @@ import java.util.List;
  * last digit of the seed selects the scenario. All scenarios run all checks.
  */
 public enum Scenario {
-    /** Last digits 0 and 1, and 2 in turn with the last three scenarios: a random selection of all faults. */
+    /** Last digit 0, and 1 and 2 in turn with the scripts: a random selection of all faults. */
     MIXED,
     /** Last digit 3: requests change many keys, some with large values, and members crash often. */
     LARGE_REQUESTS,
@@ -35,11 +35,27 @@ public enum Scenario {
     /** Seeds 22, 62, 102 and so on: a member starts with a wrong value in its store. */
     DIVERGED_MEMBER,
     /** Seeds 32, 72, 112 and so on: a wiped voter reaches only peers that missed its first start. */
-    STALE_MEMBER_LISTS;
+    STALE_MEMBER_LISTS,
+    /** Seeds 11, 51, 91 and so on: all disks return to snapshots that were taken at different times. */
+    RESTORED_VOLUMES,
+    /**
+     * Seeds 31, 71, 111 and so on: the disks of a quorum return to one time, and those of the others to a later one.
+     */
+    FORKED_HISTORY;
+
+    /** Returns a number that rises by 1 from one seed of a script to the next. */
+    static long turn(long seed) {
+        return Math.floorDiv(seed, 40);
+    }
 
     /** Returns the scenario that a seed runs. */
     public static Scenario of(long seed) {
         return switch (Math.floorMod(seed, 10)) {
+            case 1 ->
+                Boolean.getBoolean("quoin.sim.pending")
+                        ? List.of(MIXED, RESTORED_VOLUMES, MIXED, FORKED_HISTORY)
+                                .get(Math.floorMod(seed / 10, 4))
+                        : MIXED;
             case 2 ->
                 List.of(MIXED, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS).get(Math.floorMod(seed / 10, 4));
             case 3 -> LARGE_REQUESTS;
@@ -68,7 +84,12 @@ public enum Scenario {
 
     /** Returns true if a script follows the random faults, and makes the only membership changes. */
     boolean isScripted() {
-        return this == FULL_VOLUME || this == DIVERGED_MEMBER || this == STALE_MEMBER_LISTS;
+        return this == FULL_VOLUME || this == DIVERGED_MEMBER || this == STALE_MEMBER_LISTS || restoresVolumes();
+    }
+
+    /** Returns true if the run ends with {@link VolumeSnapshots}. */
+    boolean restoresVolumes() {
+        return this == RESTORED_VOLUMES || this == FORKED_HISTORY;
     }
 
     /** Returns the factor by which members must raise their heartbeat interval and their timeouts. */

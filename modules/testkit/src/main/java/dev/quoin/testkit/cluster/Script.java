@@ -3,8 +3,11 @@ package dev.quoin.testkit.cluster;
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.MemberAddRequest;
+import dev.quoin.protocol.rpc.MemberPromoteRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -26,7 +29,7 @@ abstract class Script {
     Script(World world, Roster roster, String fault) {
         this.world = world;
         this.roster = roster;
-        this.random = world.simulation.random("script");
+        this.random = world.simulation.random(getClass().getSimpleName());
         this.liveness = new Liveness(world, fault);
     }
 
@@ -40,6 +43,22 @@ abstract class Script {
         world.simulation.runFor(CONNECTED);
         await("there is a leader", () -> world.leader() != null);
         return Objects.requireNonNull(world.leader());
+    }
+
+    /** Waits until all members are ready, and have applied what any of them has applied by then. */
+    final void awaitCaughtUp() {
+        await("all members are ready", () -> roster.members().stream().allMatch(ClusterMember::isReady));
+        long index = world.checks.ledger.lastIndex();
+        await(
+                "all members have applied index " + index,
+                () -> roster.members().stream()
+                        .allMatch(member -> member.running().status().appliedIndex() >= index));
+    }
+
+    final List<ClusterMember> shuffled(List<ClusterMember> members) {
+        List<ClusterMember> order = new ArrayList<>(members);
+        Collections.shuffle(order, random);
+        return order;
     }
 
     final List<ClusterMember> votersOtherThan(ClusterMember excluded) {
@@ -96,6 +115,14 @@ abstract class Script {
         ClusterMember learner = Objects.requireNonNull(world.byId(id));
         await("the learner is ready", learner::isReady);
         return learner;
+    }
+
+    final void promote(ClusterMember through, ClusterMember learner) {
+        change(
+                through,
+                EtcdMethods.MEMBER_PROMOTE,
+                MemberPromoteRequest.newBuilder().setID(learner.id()).build(),
+                () -> roster.voters().contains(learner.id()));
     }
 
     /** Adds a voter, and returns its address. */

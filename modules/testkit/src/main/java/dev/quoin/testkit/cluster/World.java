@@ -3,6 +3,7 @@ package dev.quoin.testkit.cluster;
 import com.google.protobuf.ByteString;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.storage.Table;
 import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.sim.SimNetwork;
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that clients and faults act on: one cluster, its network, virtual time, and the checks. */
 final class World {
+    private static final String PREDECESSOR = "o";
+
     final Scenario scenario;
+    final Origin origin;
     final Simulation simulation;
     final SimNetwork network;
     final Trace trace;
@@ -35,7 +39,9 @@ final class World {
     @Nullable
     ClusterMember lagging;
 
-    /** Distinguishes the clients of a recovered cluster from those of the original one. */
+    /**
+     * Distinguishes the clients of a run's clusters. It is empty for the cluster whose {@link Origin} the run draws.
+     */
     final String suffix;
 
     final RootSession root;
@@ -50,6 +56,9 @@ final class World {
     /** The newest signed token of each user. Users keep these after a disaster, and the signing key stays too. */
     final Map<String, String> signedTokens = new HashMap<>();
 
+    /** The number of puts that have tested a member, each of which needs its own value. */
+    int probes;
+
     private long lastLeaseId = 1000;
     private int addedPeers;
     private long lastAddress;
@@ -57,35 +66,69 @@ final class World {
     /** The members in the configuration of the founders. */
     List<KnownPeer> founders = List.of();
 
+    /** The members to which the cluster's log was restored, with their IDs; empty if it began without a restore. */
+    List<KnownPeer> restoredFounders = List.of();
+
+    private final RandomGenerator directoryIds;
+
     World(long seed, MemberFactory factory, int traceLines) {
+        this.origin = Origin.of(seed, factory);
         this.scenario = Scenario.of(seed);
         this.simulation = new Simulation(seed);
         this.network = new SimNetwork(simulation);
         this.factory = factory;
         this.trace = new Trace(simulation, traceLines);
-        this.suffix = "";
-        this.checks = new Checks(simulation, trace, factory.replicatedTables(), has(Feature.QUOTAS));
+        this.suffix = origin.hasPredecessor() ? PREDECESSOR : "";
+        this.directoryIds = simulation.random("directory IDs");
+        this.checks = newChecks();
         this.opener = factory.forCluster(checks);
         this.root = new RootSession(this);
         network.requireDialling();
         network.orderByDeparture();
     }
 
-    /** Creates the cluster that replaces a lost one, on the same network. */
-    World(World lost) {
+    private World(World lost, String suffix) {
+        this.origin = lost.origin;
+        this.directoryIds = lost.directoryIds;
+        this.restoredFounders = lost.restoredFounders;
         this.scenario = lost.scenario;
         this.simulation = lost.simulation;
         this.network = lost.network;
         this.factory = lost.factory;
         this.trace = lost.trace;
-        this.suffix = "r";
+        this.suffix = suffix;
         this.lastLeaseId = lost.lastLeaseId;
         this.signedTokens.putAll(lost.signedTokens);
         this.addedPeers = lost.addedPeers;
         this.lastAddress = lost.lastAddress;
-        this.checks = new Checks(simulation, trace, factory.replicatedTables(), has(Feature.QUOTAS));
+        this.checks = newChecks();
+        checks.inheritRestoredState(lost.checks);
         this.opener = factory.forCluster(checks);
         this.root = new RootSession(this);
+    }
+
+    /** Creates the cluster that replaces this one after its loss, on the same network. */
+    World successor(String newSuffix) {
+        return new World(this, newSuffix);
+    }
+
+    private Checks newChecks() {
+        return new Checks(simulation, trace, comparedTables(), has(Feature.QUOTAS), origin == Origin.MIGRATED);
+    }
+
+    /** Returns the tables that must be identical on all members at one index. */
+    List<Table> comparedTables() {
+        return origin == Origin.MIGRATED ? factory.tablesKeptByEtcd() : factory.replicatedTables();
+    }
+
+    /** Returns true if this cluster will be lost, so that its operator should save snapshots. */
+    boolean awaitsDisaster() {
+        return suffix.equals(PREDECESSOR) || suffix.isEmpty() && has(Feature.RECOVERY);
+    }
+
+    /** Creates a machine that has never been started. */
+    MemberSite newSite(String name, MemberIdentity identity, List<KnownPeer> initial, List<KnownPeer> known) {
+        return new MemberSite(name, identity, initial, known, directoryIds.nextLong(), simulation, network);
     }
 
     boolean has(Feature feature) {
@@ -101,7 +144,7 @@ final class World {
         for (KnownPeer founder : founders) {
             MemberIdentity identity = factory.founder(founders, founder.name());
             network.locate(founder.url(), identity.memberId());
-            sites.add(new MemberSite(founder.name(), identity, founders, List.of(), simulation, network));
+            sites.add(newSite(founder.name(), identity, founders, List.of()));
         }
         return sites;
     }
@@ -145,6 +188,17 @@ final class World {
         ClusterMember[] self = new ClusterMember[1];
         self[0] = new ClusterMember(site, root, here -> factory.open(here, machine -> observe(self[0], machine)));
         return self[0];
+    }
+
+    /** Adds the members of a cluster whose disks are snapshots from different times. */
+    void addRolledBack(List<MemberSite> sites) {
+        opener.rolledBack(sites);
+        sites.forEach(this::add);
+    }
+
+    /** Creates a member that may have a history of its own. No check looks at its log, its state or its promises. */
+    ClusterMember unobserved(MemberSite site) {
+        return new ClusterMember(site, root, here -> factory.open(here, machine -> machine));
     }
 
     private StateMachine observe(ClusterMember member, StateMachine machine) {

@@ -3,10 +3,13 @@ package dev.quoin.tests.simulation;
 import dev.quoin.api.consensus.ConsensusProvider;
 import dev.quoin.consensus.raft.runtime.RaftProvider;
 import dev.quoin.consensus.sharedlog.runtime.SharedLogEngineProvider;
+import dev.quoin.testkit.cluster.Origin;
 import dev.quoin.testkit.host.Simulation;
 import dev.quoin.testkit.log.SimulatedLog;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -107,6 +110,11 @@ enum Engine {
      * @param process draws the settings that may change at each restart
      */
     abstract Map<String, String> config(int timeoutFactor, int retained, RandomGenerator process);
+
+    /** Returns the origins that a cluster with this engine can have. */
+    Set<Origin> origins() {
+        return this == RAFT ? EnumSet.allOf(Origin.class) : EnumSet.of(Origin.FOUNDED, Origin.GROWN, Origin.UPGRADED);
+    }
 
     /** Returns the command-line flag that selects this engine, or an empty string for the default. */
     String flag() {

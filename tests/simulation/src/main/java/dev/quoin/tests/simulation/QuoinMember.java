@@ -22,6 +22,7 @@ record QuoinMember(
     @Override
     public void start() {
         node.whenDiverged(diverged::complete);
+        node.onDirectoryIdMismatch(() -> diverged.complete("its data directory ID is not the recorded one"));
         node.whenRefused(refusal -> {
             isRepairable.set(refusal.isAtOwnAddress());
             diverged.complete(refusal.reason());

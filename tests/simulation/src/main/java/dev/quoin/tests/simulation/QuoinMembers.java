@@ -12,6 +12,7 @@ import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
+import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
@@ -46,6 +47,7 @@ import dev.quoin.testkit.cluster.Feature;
 import dev.quoin.testkit.cluster.KnownPeer;
 import dev.quoin.testkit.cluster.MemberFactory;
 import dev.quoin.testkit.cluster.MemberSite;
+import dev.quoin.testkit.cluster.Origin;
 import dev.quoin.testkit.cluster.RunningMember;
 import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.history.Violations;
@@ -89,9 +91,9 @@ public final class QuoinMembers implements MemberFactory {
 
     /**
      * The tables whose contents may differ between members. Each member compacts its store at its own pace, and records
-     * how far it has got.
+     * how far it has got. It also cuts its keys into blocks of its own size to count them.
      */
-    private static final Set<String> MEMBER_LOCAL_TABLES = Set.of("history", "log", "meta");
+    private static final Set<String> MEMBER_LOCAL_TABLES = Set.of("history", "log", "meta", "count");
 
     private static final Set<String> BACKGROUND_THREADS =
             Set.of("watch-log", "compactor", "store-sync", "lease", "hash", "quota-scan", "backend-retirement");
@@ -108,6 +110,7 @@ public final class QuoinMembers implements MemberFactory {
 
     private final Engine engine;
     private final boolean repairs;
+    private final Set<Origin> origins;
     private final @Nullable Promises promises;
 
     /** Creates a factory for members that use Raft. */
@@ -130,10 +133,15 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     QuoinMembers(Engine engine, boolean repairs) {
-        this(engine, repairs, null);
+        this(engine, repairs, engine.origins());
     }
 
-    private QuoinMembers(Engine engine, boolean repairs, @Nullable Promises promises) {
+    QuoinMembers(Engine engine, boolean repairs, Set<Origin> origins) {
+        this(engine, repairs, origins, null);
+    }
+
+    private QuoinMembers(Engine engine, boolean repairs, Set<Origin> origins, @Nullable Promises promises) {
+        this.origins = origins;
         this.promises = promises;
         this.engine = engine;
         this.repairs = repairs;
@@ -144,6 +152,7 @@ public final class QuoinMembers implements MemberFactory {
         return new QuoinMembers(
                 engine,
                 repairs,
+                origins,
                 engine == Engine.RAFT
                         ? Promises.ofRaft(violations)
                         : Promises.ofSharedLog(
@@ -156,6 +165,29 @@ public final class QuoinMembers implements MemberFactory {
         return engine == Engine.RAFT
                 ? EnumSet.allOf(Feature.class)
                 : EnumSet.complementOf(EnumSet.of(Feature.REPAIR, Feature.RECOVERY, Feature.FULL_VOLUMES));
+    }
+
+    @Override
+    public Set<Origin> origins() {
+        return origins;
+    }
+
+    @Override
+    public void migrate(MemberSite site, boolean toEtcd) {
+        EtcdModel.migrate(site, engine.within(site.host().simulation()), toEtcd);
+    }
+
+    @Override
+    public void revertToPreviousRelease(MemberSite site, List<Long> migratedEarlier) {
+        try (StorageBackend store = new SiteStores(site).open()) {
+            MetaRows.revertToPreviousRelease(store, migratedEarlier);
+        }
+        site.medium().finishSyncs();
+    }
+
+    @Override
+    public void rolledBack(List<MemberSite> sites) {
+        Objects.requireNonNull(promises).rolledBack(sites);
     }
 
     private boolean has(MemberSite site, Feature feature) {
@@ -346,6 +378,19 @@ public final class QuoinMembers implements MemberFactory {
                 .toList();
     }
 
+    /** An import does not know who has raised an alarm. Responses show the rest of that table. */
+    @Override
+    public List<Table> tablesKeptByEtcd() {
+        return replicatedTables().stream()
+                .filter(table -> !table.equals(Tables.ALARM))
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> metadata(ReadView state) {
+        return MetaRows.replicated(state);
+    }
+
     @Override
     public boolean isBackgroundThread(String role) {
         return BACKGROUND_THREADS.contains(role) || role.startsWith("hasher-");
@@ -366,8 +411,11 @@ public final class QuoinMembers implements MemberFactory {
                         ? InitialMembers.addition(
                                 site.identity().memberId(), List.of("http://" + site.name() + ":2380"))
                         : null);
-        PeerHub peers = new PeerHub(
-                site.network().connectCopy(site.identity().memberId(), site.address()), site.awaitsRestore());
+        PeerTransport link = site.network().connectCopy(site.identity().memberId(), site.address());
+        if (site.runsEtcd()) {
+            EtcdModel.prepare(site);
+        }
+        PeerHub peers = new PeerHub(site.runsEtcd() ? EtcdModel.transport(link) : link, site.awaitsRestore());
         SiteStores stores = new SiteStores(site);
         // Simulated stores are far below the size from which the initial check runs after the start.
         boolean isLarge = site.host().random("initial check").nextBoolean();
@@ -382,7 +430,8 @@ public final class QuoinMembers implements MemberFactory {
         AtomicReference<ConsensusNode> member = new AtomicReference<>();
         NodeEnvironment environment = new NodeEnvironment(
                 site.host(), stores, peers, known(site), AuditHook.NONE, null, null, null, FLOOR_FILE);
-        Node node = new Node(config(site), environment, machine -> {
+        Node node = new Node(config(site), environment, own -> {
+            StateMachine machine = site.runsEtcd() ? EtcdModel.machine(own) : own;
             BiFunction<StateMachine, PeerTransport, ConsensusNode> opener = (state, transport) -> {
                 member.set(consensus.open(
                         settings,
@@ -456,6 +505,9 @@ public final class QuoinMembers implements MemberFactory {
     }
 
     private CorruptionOptions corruptionOptions(MemberSite site) {
+        if (site.runsEtcd()) {
+            return new CorruptionOptions(Duration.ZERO, Duration.ZERO, false);
+        }
         boolean initial = has(site, Feature.INITIAL_CHECK);
         return initial && site.scenario() == Scenario.DIVERGED_MEMBER
                 ? new CorruptionOptions(Duration.ZERO, Duration.ZERO, true)
@@ -472,7 +524,7 @@ public final class QuoinMembers implements MemberFactory {
                         site.name(),
                         List.of("http://" + site.name() + ":2379"),
                         API_VERSION,
-                        site.identity().memberId()),
+                        site.runsEtcd() ? 0 : site.directoryId()),
                 new FeatureOptions(
                         new RequestOptions(
                                 Duration.ofSeconds(2L * site.scenario().timeoutFactor()), 1_572_864, 128, 1),

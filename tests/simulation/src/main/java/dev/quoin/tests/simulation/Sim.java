@@ -6,13 +6,16 @@ import dev.quoin.api.internal.RareBranch;
 import dev.quoin.consensus.raft.coverage.RaftBranch;
 import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.MemberFactory;
+import dev.quoin.testkit.cluster.Origin;
 import dev.quoin.testkit.cluster.SeedResult;
 import java.io.PrintStream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,6 +38,7 @@ import picocli.CommandLine.Spec;
         description = "Simulates clusters under faults, one for each seed, and checks their guarantees.")
 public final class Sim implements Callable<Integer> {
     private static final int TRACE_LINES = 400;
+    private static final String ORIGINS = "founded, grown, migrated, restored, forced or upgraded";
 
     @Option(
             names = {"-h", "--help"},
@@ -63,6 +68,13 @@ public final class Sim implements Callable<Integer> {
             converter = Engine.Names.class,
             description = "The consensus engine: raft or shared-log (default: raft).")
     private Engine engine = Engine.RAFT;
+
+    @Option(
+            names = "--origin",
+            paramLabel = "ORIGIN",
+            converter = OriginNames.class,
+            description = "How every cluster begins: " + ORIGINS + " (default: each seed draws one).")
+    private @Nullable Origin origin;
 
     @Option(
             names = "--auto-repair",
@@ -136,6 +148,14 @@ public final class Sim implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     Objects.requireNonNull(spec).commandLine(), logFlag().strip() + " needs --consensus shared-log");
         }
+        if (origin != null && (logLoss || logMistakes)) {
+            throw new CommandLine.ParameterException(
+                    Objects.requireNonNull(spec).commandLine(), "--origin and" + logFlag() + " exclude each other");
+        }
+        if (origin != null && !engine.origins().contains(origin)) {
+            throw new CommandLine.ParameterException(
+                    Objects.requireNonNull(spec).commandLine(), originFlag().strip() + " needs --consensus raft");
+        }
         Duration limit = timeLimit();
         long first = firstSeed != null ? firstSeed : limit == null ? 1 : new SecureRandom().nextLong(1L << 48);
         long began = System.nanoTime();
@@ -203,7 +223,7 @@ public final class Sim implements Callable<Integer> {
     }
 
     private void work(AtomicLong next, LongPredicate wanted, AtomicLong violations) {
-        MemberFactory members = new QuoinMembers(engine, repair);
+        MemberFactory members = new QuoinMembers(engine, repair, origin == null ? engine.origins() : Set.of(origin));
         for (long seed = next.getAndIncrement(); wanted.test(seed); seed = next.getAndIncrement()) {
             SeedResult result = run(seed, members, trace ? traceLines : 0);
             if (result.violation() != null) {
@@ -231,7 +251,22 @@ public final class Sim implements Callable<Integer> {
                 + Long.toHexString(result.fingerprint()));
         if (result.violation() != null) {
             out.println("replay it with: ./quoin sim --seeds 1 --first-seed " + result.seed() + engine.flag()
-                    + (repair ? " --auto-repair" : "") + logFlag());
+                    + originFlag() + (repair ? " --auto-repair" : "") + logFlag());
+        }
+    }
+
+    private String originFlag() {
+        return origin == null ? "" : " --origin " + origin.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Parses the name of an origin. */
+    static final class OriginNames implements CommandLine.ITypeConverter<Origin> {
+        @Override
+        public Origin convert(String value) {
+            return Stream.of(Origin.values())
+                    .filter(origin -> origin.name().toLowerCase(Locale.ROOT).equals(value))
+                    .findFirst()
+                    .orElseThrow(() -> new CommandLine.TypeConversionException("'" + value + "' is not " + ORIGINS));
         }
     }
 

@@ -70,6 +70,11 @@ final class SiteStores implements BackendHome {
             }
 
             @Override
+            public Path scratch() {
+                return scratchDirectory().resolve("snapshot.scratch");
+            }
+
+            @Override
             public StorageBackend backend() {
                 return backend;
             }

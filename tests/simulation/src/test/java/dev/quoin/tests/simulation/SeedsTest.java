@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code quoin sim} with seeds that find no violation. */
@@ -132,16 +133,40 @@ class SeedsTest {
                 .endsWith("seeds 1, violations 0\n");
     }
 
+    @ParameterizedTest
+    @Tag("full")
+    @CsvSource({
+        "grown, ADD_LEARNER",
+        "migrated, migrates m1",
+        "restored, restores a snapshot",
+        "forced, forces a new cluster",
+        "upgraded, upgrades m1"
+    })
+    void originFlagSelectsHowTheClusterBegins(String origin, String step) {
+        // This seed has at least three voters, and no operator who changes the membership.
+        assertThat(run("--origin", origin, "--seeds", "1", "--first-seed", "4", "--trace", "--trace-lines", "1000000"))
+                .isZero();
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).contains(step);
+    }
+
     @Test
     void badNumbersAreRefused() {
         assertThat(run("--seeds", "0")).isEqualTo(2);
         assertThat(run("--seeds", "many")).isEqualTo(2);
         assertThat(run("--consensus", "paxos")).isEqualTo(2);
+        assertThat(run("--origin", "cloned")).isEqualTo(2);
+        assertThat(run("--origin", "migrated", "--consensus", "shared-log")).isEqualTo(2);
+        assertThat(run("--origin", "grown", "--consensus", "shared-log", "--log-loss"))
+                .isEqualTo(2);
         assertThat(errors.toString().lines())
                 .containsExactly(
                         "quoin sim: --seeds must be at least 1, not 0",
                         "quoin sim: Invalid value for option '--seeds': 'many' is not a long",
-                        "quoin sim: Invalid value for option '--consensus': 'paxos' is not raft or shared-log");
+                        "quoin sim: Invalid value for option '--consensus': 'paxos' is not raft or shared-log",
+                        "quoin sim: Invalid value for option '--origin': 'cloned' is not founded, grown, migrated,"
+                                + " restored, forced or upgraded",
+                        "quoin sim: --origin migrated needs --consensus raft",
+                        "quoin sim: --origin and --log-loss exclude each other");
     }
 
     /** The simulator's checks are useful only if the runs reach the situations that the checks are meant for. */

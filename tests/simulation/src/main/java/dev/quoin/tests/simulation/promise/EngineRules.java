@@ -1,11 +1,15 @@
 package dev.quoin.tests.simulation.promise;
 
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.testkit.cluster.MemberSite;
 import java.util.List;
 
 /** The rules of one consensus engine, for one cluster. */
 interface EngineRules {
+
+    /** Called before any member starts, if the disks are snapshots from different times. */
+    default void rolledBack(List<MemberSite> sites) {}
 
     /** Called before a process opens its engine. */
     default void opening(MemberSite site) {}
@@ -14,7 +18,7 @@ interface EngineRules {
     void opened(MemberSite site, long applied, ConsensusStatus status);
 
     /** Called when a message of the engine leaves the machine. */
-    default void sent(MemberSite site, List<byte[]> message) {}
+    default void sent(MemberSite site, PeerLanguage language, List<byte[]> message) {}
 
     /**
      * Called before a member applies an entry.

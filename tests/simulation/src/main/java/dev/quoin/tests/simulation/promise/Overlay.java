@@ -11,12 +11,16 @@ import java.util.Map;
  * Replaces some methods of an object. A hand-written wrapper would silently hide each default method that the interface
  * gains later, and the simulator would stop testing it.
  */
-final class Overlay {
+public final class Overlay {
 
     private Overlay() {}
 
-    /** @param overrides has a public method for each method of the interface that it replaces, and no others */
-    static <T> T of(Class<T> type, T target, Object overrides) {
+    /**
+     * Returns the object with the replaced methods.
+     *
+     * @param overrides has a public method for each method of the interface that it replaces, and no others
+     */
+    public static <T> T of(Class<T> type, T target, Object overrides) {
         Map<Method, Method> replaced = new HashMap<>();
         for (Method method : overrides.getClass().getDeclaredMethods()) {
             if (Modifier.isPublic(method.getModifiers())) {

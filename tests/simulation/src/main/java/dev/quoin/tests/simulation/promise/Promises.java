@@ -10,6 +10,7 @@ import dev.quoin.api.consensus.SnapshotSink;
 import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
+import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.testkit.cluster.MemberSite;
 import dev.quoin.testkit.history.Violations;
@@ -43,6 +44,11 @@ public final class Promises {
         return new Promises(violations, configurations -> new SharedLogRules(violations, configurations, log));
     }
 
+    /** Records that the members' disks are snapshots from different times. No member may have started. */
+    public void rolledBack(List<MemberSite> sites) {
+        rules.rolledBack(sites);
+    }
+
     /** Opens an engine with observed interfaces, and returns the interface that the member must use. */
     public ConsensusNode open(
             MemberSite site,
@@ -73,8 +79,13 @@ public final class Promises {
         }
 
         public boolean send(long memberId, PeerTransport.Lane lane, List<byte[]> message) {
-            site.host().afterWaits(() -> rules.sent(site, message));
+            site.host().afterWaits(() -> rules.sent(site, PeerLanguage.OWN, message));
             return peers.send(memberId, lane, message);
+        }
+
+        public boolean send(long memberId, PeerTransport.Lane lane, PeerLanguage language, List<byte[]> message) {
+            site.host().afterWaits(() -> rules.sent(site, language, message));
+            return peers.send(memberId, lane, language, message);
         }
     }
 

@@ -3,11 +3,13 @@ package dev.quoin.tests.simulation.promise;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.DiskFile;
+import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.consensus.raft.algorithm.message.Append;
 import dev.quoin.consensus.raft.algorithm.message.AppendResponse;
 import dev.quoin.consensus.raft.algorithm.message.Heartbeat;
 import dev.quoin.consensus.raft.algorithm.message.VoteRequest;
 import dev.quoin.consensus.raft.algorithm.message.VoteResponse;
+import dev.quoin.consensus.raft.peer.EtcdCodec;
 import dev.quoin.consensus.raft.peer.PeerCodec;
 import dev.quoin.consensus.raft.runtime.snapshot.SnapshotSpool;
 import dev.quoin.testkit.cluster.MemberSite;
@@ -43,11 +45,22 @@ final class RaftRules implements EngineRules {
     private final Map<Long, Long> committedTerms = new HashMap<>();
     private long committed;
 
+    /** The highest term of an entry on the disks that were rolled back, or 0 without a rollback. */
+    private long termBeforeRollback;
+
     private record Ballot(long member, long term) {}
 
     RaftRules(Violations violations, Configurations configurations) {
         this.violations = violations;
         this.configurations = configurations;
+    }
+
+    @Override
+    public void rolledBack(List<MemberSite> restored) {
+        for (MemberSite site : restored) {
+            opening(site);
+            termBeforeRollback = Math.max(termBeforeRollback, log(site).terms().lastTerm());
+        }
     }
 
     @Override
@@ -73,8 +86,11 @@ final class RaftRules implements EngineRules {
     }
 
     @Override
-    public void sent(MemberSite site, List<byte[]> message) {
-        switch (PeerCodec.decode(SnapshotSpool.join(message)).message()) {
+    public void sent(MemberSite site, PeerLanguage language, List<byte[]> message) {
+        byte[] bytes = SnapshotSpool.join(message);
+        switch (language == PeerLanguage.ETCD
+                ? EtcdCodec.decode(bytes)
+                : PeerCodec.decode(bytes).message()) {
             case VoteRequest request
             when !request.preVote() -> {
                 requests.put(new Ballot(request.from(), request.term()), request);
@@ -148,6 +164,7 @@ final class RaftRules implements EngineRules {
     private void led(MemberSite site, long term, long commit) {
         if (!leaderLogs.containsKey(term)) {
             requireVote(site, term, site.identity().memberId());
+            require(site, term > termBeforeRollback, () -> "leads term " + term + " after forgotten votes");
             leaderLogs.put(term, log(site).terms().copy());
         }
         if (commit > committed) {
@@ -177,6 +194,10 @@ final class RaftRules implements EngineRules {
             return;
         }
         committedTerms.put(index, term);
+        if (term <= termBeforeRollback) {
+            // A majority had the entry before the rollback. Each later leader must still have it.
+            return;
+        }
         violations.require(
                 configurations.lastTwo().stream().anyMatch(voters -> isSafe(syncedLogs(voters), index, term)),
                 () -> site.name() + " commits index " + index + " of term " + term

@@ -129,6 +129,10 @@ final class GateBugs {
                         PlantedBug.of("a restart forgets the vote")
                                 .inConsensus("wal/Replay", "scanner.bodyLong(Long.BYTES), scanner", "0, scanner"),
                         "forgets its vote"),
+                raft(
+                        PlantedBug.of("a migrated member never learns the IDs that were published before its import")
+                                .inCore("maintenance/PeriodicMaintenance", "whenReady(this::shareIds);", ""),
+                        "differ in their metadata"),
                 sharedLog(
                         PlantedBug.of("a checkpoint covers entries that the store has not synced")
                                 .inSharedLog("runtime/Durability", "durable >= progress.applied();", "true;"),
