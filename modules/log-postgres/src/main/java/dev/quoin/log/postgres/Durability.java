@@ -11,8 +11,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Checks that the database is configured for durable commits, and waits for commits to become durable. */
 final class Durability {
@@ -62,12 +60,19 @@ final class Durability {
 
     private static final String HAS_NO_STANDBYS = "current_setting('synchronous_standby_names') = ''";
 
-    private static final String RISKS = "SELECT current_setting('synchronous_standby_names') LIKE '%*%',"
-            + " NOT pg_has_role('pg_read_all_stats', 'USAGE')";
+    /**
+     * The SQL condition that members can verify each commit on the standbys. {@code *} also counts pg_basebackup as a
+     * standby, and without the role a commit may not have waited at all.
+     */
+    private static final String VERIFIABLE = "strpos(current_setting('synchronous_standby_names'), '*') = 0"
+            + " AND pg_has_role('pg_read_all_stats', 'USAGE')";
 
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private static final String UNVERIFIABLE = "synchronous_standby_names has * instead of names, or the user lacks"
+            + " the role pg_read_all_stats; set --postgres-unverified-standbys to accept that a failover may lose writes";
+
     private final Database database;
     private final boolean oneCopy;
+    private final boolean verifies;
     private final String condition;
     private final String confirm;
 
@@ -75,14 +80,17 @@ final class Durability {
      * Creates the checks for a database.
      *
      * @param oneCopy whether the operator accepts a database without synchronous standbys
+     * @param unverified whether the operator accepts standbys whose positions the members cannot verify
      */
-    Durability(Database database, boolean oneCopy) {
+    Durability(Database database, boolean oneCopy, boolean unverified) {
         this.database = database;
         this.oneCopy = oneCopy;
+        this.verifies = !oneCopy && !unverified;
         String synced = "current_setting('fsync') = 'on'";
         String replicating =
                 "current_setting('max_wal_senders') <> '0' AND current_setting('synchronous_standby_names') <> ''";
-        condition = oneCopy ? synced : "(" + synced + " AND " + replicating + ")";
+        condition =
+                oneCopy ? synced : "(" + synced + " AND " + replicating + (verifies ? " AND " + VERIFIABLE : "") + ")";
         confirm = confirmation("true", "true");
     }
 
@@ -117,7 +125,8 @@ final class Durability {
                 ? "fsync is off"
                 : "fsync is off, max_wal_senders is 0, or synchronous_standby_names is empty;"
                         + " set --postgres-one-copy to accept a single copy";
-        return database.failure(reason, "it may lose committed records: " + why);
+        return database.failure(
+                reason, "it may lose committed records: " + why + (verifies ? "; or " + UNVERIFIABLE : ""));
     }
 
     /**
@@ -131,30 +140,6 @@ final class Durability {
             if (!holds(statement)) {
                 throw unfit();
             }
-        }
-        if (!oneCopy) {
-            warnOfRisks(connection);
-        }
-    }
-
-    /** Warns once of each setting with which a failover at an unlucky moment loses writes. */
-    private void warnOfRisks(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(RISKS);
-                ResultSet row = statement.executeQuery()) {
-            row.next();
-            warnIf(
-                    row.getBoolean(1),
-                    "list the standbys by name in synchronous_standby_names, because * also counts pg_basebackup");
-            warnIf(
-                    row.getBoolean(2),
-                    "grant pg_read_all_stats to the user, so that members can check the standbys' positions");
-        }
-    }
-
-    private void warnIf(boolean applies, String remedy) {
-        if (applies && warned.add(remedy)) {
-            System.getLogger(Durability.class.getName())
-                    .log(System.Logger.Level.WARNING, "a PostgreSQL failover can lose acknowledged writes: " + remedy);
         }
     }
 

@@ -34,11 +34,11 @@ final class PostgresLog implements SharedLog {
     private final Agent listener;
     private volatile boolean closed;
 
-    PostgresLog(Database database, LogTable table, boolean oneCopy, SharedLogContext context) {
+    PostgresLog(Database database, LogTable table, boolean oneCopy, boolean unverified, SharedLogContext context) {
         this.database = database;
         this.table = table;
         this.identity = new LogIdentity(database, table, context.host());
-        this.durability = new Durability(database, oneCopy);
+        this.durability = new Durability(database, oneCopy, unverified);
         // Different clusters can have the same ID, so the client name also includes a hash that identifies the table.
         // The hash covers the URL parameters, because they may select the table's schema.
         String client = "quoin %x/%x/%x "

@@ -51,6 +51,12 @@ public final class PostgresLogProvider implements SharedLogProvider {
                         "Accept a database without synchronous standbys, if one "
                                 + "copy is enough or its storage is replicated.")
                 .key(
+                        "unverified-standbys",
+                        ConfigType.FLAG,
+                        "false",
+                        "Accept * as a synchronous standby, and a user without pg_read_all_stats. A failover may then"
+                                + " lose acknowledged writes.")
+                .key(
                         "timeout",
                         ConfigType.DURATION,
                         "5s",
@@ -68,7 +74,8 @@ public final class PostgresLogProvider implements SharedLogProvider {
                 config.optionalText("ssl-password-file").map(Path::of),
                 config.duration("timeout"));
         LogTable table = new LogTable(config.text("table"));
-        PostgresLog log = new PostgresLog(database, table, config.flag("one-copy"), context);
+        PostgresLog log =
+                new PostgresLog(database, table, config.flag("one-copy"), config.flag("unverified-standbys"), context);
         ClusterException unfit = unfit(log, database);
         if (unfit != null) {
             log.close();

@@ -2,24 +2,20 @@ package dev.quoin.log.postgres;
 
 import static dev.quoin.log.postgres.Client.failure;
 import static dev.quoin.log.postgres.Client.result;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.postgres.PostgresPrograms;
 import dev.quoin.tests.harness.postgres.PostgresServer;
-import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
-import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,6 +175,7 @@ class DurabilityTest {
             for (String user : List.of("plain", PostgresServer.USER)) {
                 Map<String, String> config = twoCopies(primary, "10m");
                 config.put("user", user);
+                config.put("unverified-standbys", "true");
                 try (Client client = new Client(1, config)) {
                     assertThat(failure(client.append(0, "a")))
                             .hasMessageContaining("did not wait for a standby")
@@ -223,6 +220,7 @@ class DurabilityTest {
             sql.run("CREATE USER plain PASSWORD 'p''ass word'; GRANT CREATE ON SCHEMA public TO plain");
             Map<String, String> config = twoCopies(primary, "10m");
             config.put("user", "plain");
+            config.put("unverified-standbys", "true");
             try (Client client = new Client(1, config)) {
                 assertThat(result(client.append(0, "a"))).isEqualTo(1);
             }
@@ -230,25 +228,28 @@ class DurabilityTest {
     }
 
     @Test
-    void warnsOfAWildcardStandbyAndAMissingRole() {
-        ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        StreamHandler handler = new StreamHandler(lines, new SimpleFormatter());
-        Logger logger = Logger.getLogger(Durability.class.getName());
-        logger.addHandler(handler);
-        try (PostgresServer primary = primary(Map.of("synchronous_standby_names", "*"));
+    void refusesAWildcardStandbyAndAMissingRole() {
+        try (PostgresServer primary = primary(SYNCHRONOUS);
                 PostgresServer standby = primary.standby("standby");
                 Sql sql = new Sql(primary)) {
             sql.run("CREATE USER plain PASSWORD 'p''ass word'; GRANT CREATE ON SCHEMA public TO plain");
+            Map<String, String> plain = twoCopies(primary, "10m");
+            plain.put("user", "plain");
+            assertThatThrownBy(() -> new Client(1, plain).close()).hasMessageContaining("pg_read_all_stats");
+
             Map<String, String> config = twoCopies(primary, "10m");
-            config.put("user", "plain");
             try (Client client = new Client(1, config)) {
                 assertThat(result(client.append(0, "a"))).isEqualTo(1);
+                nameStandbys(primary, sql, "*");
+                assertThat(failure(client.append(1, "b"))).hasMessageContaining("has * instead of names");
             }
-        } finally {
-            logger.removeHandler(handler);
-            handler.close();
+            assertThatThrownBy(() -> new Client(1, config).close()).hasMessageContaining("has * instead of names");
+
+            config.put("unverified-standbys", "true");
+            try (Client client = new Client(1, config)) {
+                assertThat(result(client.append(1, "b"))).isEqualTo(2);
+            }
         }
-        assertThat(lines.toString(UTF_8)).contains("list the standbys by name", "grant pg_read_all_stats");
     }
 
     private static void nameStandbys(PostgresServer primary, Sql sql, String names) {

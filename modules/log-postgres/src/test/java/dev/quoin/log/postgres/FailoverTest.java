@@ -128,7 +128,8 @@ class FailoverTest {
             stray.set("synchronous_standby_names", "standby");
             Map<String, String> config =
                     new HashMap<>(Client.config(folder, stray.endpoint() + "," + primary.endpoint()));
-            config.putAll(Map.of("one-copy", "false", "timeout", "10m", "user", "plain"));
+            config.putAll(
+                    Map.of("one-copy", "false", "timeout", "10m", "user", "plain", "unverified-standbys", "true"));
             try (var _ = stray.standby("archive");
                     Sql sql = new Sql(stray)) {
                 sql.awaitTrue("SELECT count(*) = 1 FROM pg_stat_replication WHERE state = 'streaming'");

@@ -53,6 +53,7 @@ class RoundTripTest {
         Map<String, String> config = new HashMap<>(Client.config(folder, endpoint));
         config.merge("url", parameters, String::concat);
         config.putAll(Map.of("user", "plain", "one-copy", String.valueOf(oneCopy), "timeout", "10m"));
+        config.put("unverified-standbys", "true");
         return new Client(1, config);
     }
 
