@@ -51,6 +51,11 @@ public final class KafkaLogProvider implements SharedLogProvider {
                         "false",
                         "Accept a topic that acknowledges records stored on a single broker.")
                 .key(
+                        "no-flush",
+                        ConfigType.FLAG,
+                        "false",
+                        "Do not set flush.messages=1 on the topic. A power failure may then lose acknowledged writes.")
+                .key(
                         "properties",
                         ConfigType.TEXT,
                         null,
@@ -80,7 +85,12 @@ public final class KafkaLogProvider implements SharedLogProvider {
                                 context.identity().memberId()),
                 config.duration("timeout"),
                 config.optionalText("properties").map(Path::of));
-        Topic topic = new Topic(brokers, config.text("topic"), (short) replicas, oneCopy ? 1 : replicas / 2 + 1);
+        Topic topic = new Topic(
+                brokers,
+                config.text("topic"),
+                (short) replicas,
+                oneCopy ? 1 : replicas / 2 + 1,
+                !config.flag("no-flush"));
         try {
             topic.require();
         } catch (ClusterException e) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests which of the producer's errors count as certain refusals. No client connects to a broker. */
 class ReceiptTest {
     private final Brokers brokers = new Brokers(List.of(), "test", Duration.ofSeconds(1), Map.of());
-    private final Topic topic = new Topic(brokers, "log", (short) 1, 1);
+    private final Topic topic = new Topic(brokers, "log", (short) 1, 1, true);
     private final Answer<Long> result = new Answer<>();
     private final Receipt receipt = new Receipt(brokers, new KnownEnd(brokers, topic), 0, result);
 

@@ -22,10 +22,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
@@ -39,7 +37,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedBroker.class)
 class UnsafeTopicTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final String ELIGIBLE_LEADERS = "eligible.leader.replicas.version";
 
     /** The settings that the manual lists. */
     private static final Map<String, String> SETTINGS = Map.of(
@@ -98,13 +95,26 @@ class UnsafeTopicTest {
     }
 
     @Test
-    void newTopicIsFlushedWithoutEligibleLeaderReplicas() throws Exception {
-        setEligibleLeaders(0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE);
+    void newAndExistingTopicsAreFlushedUnlessThatIsTurnedOff() throws Exception {
         openOneCopy("flushed").close();
-        setEligibleLeaders(1, FeatureUpdate.UpgradeType.UPGRADE);
-        openOneCopy("unflushed").close();
         assertThat(flushInterval("flushed")).isEqualTo("1");
+
+        open(Map.of(
+                        "servers",
+                        SharedBroker.endpoint(),
+                        "topic",
+                        "unflushed",
+                        "replicas",
+                        "1",
+                        "one-copy",
+                        "true",
+                        "no-flush",
+                        "true"))
+                .close();
         assertThat(flushInterval("unflushed")).isNotEqualTo("1");
+
+        openOneCopy("unflushed").close();
+        await(() -> flushInterval("unflushed").equals("1"));
     }
 
     @Test
@@ -169,19 +179,6 @@ class UnsafeTopicTest {
                 .partitionResult(partition)
                 .get()
                 .offset();
-    }
-
-    private static void setEligibleLeaders(int level, FeatureUpdate.UpgradeType type) throws Exception {
-        admin.updateFeatures(
-                        Map.of(ELIGIBLE_LEADERS, new FeatureUpdate((short) level, type)), new UpdateFeaturesOptions())
-                .all()
-                .get();
-        await(() -> admin.describeFeatures()
-                        .featureMetadata()
-                        .get()
-                        .finalizedFeatures()
-                        .containsKey(ELIGIBLE_LEADERS)
-                == (level > 0));
     }
 
     private static String flushInterval(String topic) throws Exception {

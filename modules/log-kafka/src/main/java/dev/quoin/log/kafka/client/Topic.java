@@ -7,7 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.kafka.clients.admin.FinalizedVersionRange;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -16,6 +17,8 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
@@ -40,13 +43,14 @@ public final class Topic implements AutoCloseable {
      * Creates a handle without contacting Kafka.
      *
      * @param copies the minimum number of in-sync replicas
+     * @param flush whether brokers must write each record to disk before they acknowledge it
      */
-    public Topic(Brokers brokers, String name, short replicas, int copies) {
+    public Topic(Brokers brokers, String name, short replicas, int copies, boolean flush) {
         this.brokers = brokers;
         this.admin = new AdminLink(brokers);
         this.partition = new TopicPartition(name, 0);
         this.replicas = replicas;
-        this.settings = new TopicSettings(copies);
+        this.settings = new TopicSettings(copies, flush);
     }
 
     /** Returns the topic's only partition. */
@@ -101,7 +105,7 @@ public final class Topic implements AutoCloseable {
 
     @GuardedBy("this")
     private void create() {
-        NewTopic made = new NewTopic(partition.topic(), 1, replicas).configs(settings.forNew(!tracksEligibleLeaders()));
+        NewTopic made = new NewTopic(partition.topic(), 1, replicas).configs(settings.forNew());
         try {
             id = admin.call(client -> client.createTopics(List.of(made)).topicId(partition.topic()));
         } catch (ClusterException e) {
@@ -142,26 +146,26 @@ public final class Topic implements AutoCloseable {
         if (!missing.isEmpty()) {
             throw unfit("it may lose or refuse records: set " + missing);
         }
-        if (id == null && !TopicSettings.flushesEachRecord(actual) && !tracksEligibleLeaders()) {
-            LOG.atWarn()
-                    .addKeyValue("topic", partition.topic())
-                    .log("a power failure of one Kafka broker can lose acknowledged writes;"
-                            + " enable eligible leader replicas, or set flush.messages=1 on the topic");
+        if (settings.flush() && !TopicSettings.flushesEachRecord(actual)) {
+            enableFlush(topic);
         }
         id = description.topicId();
     }
 
-    /**
-     * Returns true if eligible leader replicas (KIP-966) are enabled. Without this feature, the last in-sync replica
-     * becomes the leader again after a power failure, even if it lost unflushed records. The other replicas then
-     * truncate their copies of those records.
-     */
-    private boolean tracksEligibleLeaders() {
-        FinalizedVersionRange version = admin.call(
-                        client -> client.describeFeatures().featureMetadata())
-                .finalizedFeatures()
-                .get("eligible.leader.replicas.version");
-        return version != null && version.maxVersionLevel() > 0;
+    /** Changes the topic instead of refusing it, because members have created topics without this setting. */
+    private void enableFlush(ConfigResource topic) {
+        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(TopicSettings.FLUSH, "1"), AlterConfigOp.OpType.SET);
+        try {
+            admin.call(client -> client.incrementalAlterConfigs(Map.of(topic, List.of(change)))
+                    .all());
+        } catch (ClusterException e) {
+            if (e.getCause() instanceof ApiException refusal && !(refusal instanceof RetriableException)) {
+                throw unfit("a power failure may lose records, and this member may not change that: set "
+                        + TopicSettings.FLUSH + "=1, or --kafka-no-flush to accept it");
+            }
+            throw e;
+        }
+        LOG.atInfo().addKeyValue("topic", topic.name()).log("set flush.messages=1 on the topic");
     }
 
     private ClusterException deleted() {

@@ -9,8 +9,11 @@ import java.util.StringJoiner;
  * The settings that a topic must have so that it neither loses records nor rejects large ones.
  *
  * @param copies the minimum number of in-sync replicas
+ * @param flush whether brokers must write each record to disk before they acknowledge it
  */
-record TopicSettings(int copies) {
+record TopicSettings(int copies, boolean flush) {
+    static final String FLUSH = "flush.messages";
+
     /** The largest record plus Kafka's overhead. */
     private static final long MESSAGE_BYTES = SharedLog.MAX_RECORD_BYTES + (64L << 10);
 
@@ -23,15 +26,11 @@ record TopicSettings(int copies) {
             "retention.bytes", "-1",
             "unclean.leader.election.enable", "false");
 
-    /**
-     * Returns the settings for a new topic.
-     *
-     * @param flush whether brokers must write each record to disk before they acknowledge it
-     */
-    Map<String, String> forNew(boolean flush) {
+    /** Returns the settings for a new topic. */
+    Map<String, String> forNew() {
         Map<String, String> all = new LinkedHashMap<>(EXACT);
         if (flush) {
-            all.put("flush.messages", "1");
+            all.put(FLUSH, "1");
         }
         all.put("min.insync.replicas", String.valueOf(copies));
         all.put("max.message.bytes", String.valueOf(MESSAGE_BYTES));
@@ -63,7 +62,7 @@ record TopicSettings(int copies) {
     }
 
     static boolean flushesEachRecord(Map<String, String> actual) {
-        return number(actual, "flush.messages") == 1;
+        return number(actual, FLUSH) == 1;
     }
 
     private static long number(Map<String, String> actual, String name) {
