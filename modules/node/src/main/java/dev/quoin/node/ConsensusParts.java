@@ -225,7 +225,7 @@ final class ConsensusParts {
         RepairSteps steps = new RepairSteps(
                 context, peers, changes, alarms, storage.rules, cluster, storage.peerVersions, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
-        autoCompactor = new AutoCompactor(context, proposer, options.compaction());
+        autoCompactor = new AutoCompactor(context, proposer, storage.peerVersions, options.compaction());
         history = new HistoryGuard(storage.store, ownId, peers.joinsRestore());
         restoreCheck =
                 new RestoreCheck(housekeeping, host.clock(), storage.store, peers, storage.hashes, history, ownId);

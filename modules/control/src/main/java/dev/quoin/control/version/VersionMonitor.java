@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Maintains the cluster version. As in etcd, the leader sets it to the version that all members serve. The leader also
- * switches the state machine to the newest rules after all members support them. An etcd leader does not know these
- * rules, so under an etcd leader the Quoin member with the lowest ID proposes the switch. Every member also keeps its
- * {@link PeerVersions} current. Confined to one agent.
+ * switches the state machine to the newest rules after all members support them. Any other member whose store has older
+ * rules proposes that switch too, because the leader may run etcd or have imported its store. Every member also keeps
+ * its {@link PeerVersions} current. Confined to one agent.
  */
 public final class VersionMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
@@ -184,7 +184,7 @@ public final class VersionMonitor {
             boolean behind = allSupportAgreed(agreed.version, lowest)
                     && others.values().stream().anyMatch(other -> other.isBehind(agreed.version));
             decide(agreed, lowest, raises, behind);
-        } else if (raises && agreed.version != null && isLedByEtcd(others, status.leaderId()) && isFirst(others)) {
+        } else if (raises && agreed.version != null) {
             propose(agreed.version, true);
         }
     }
@@ -202,18 +202,6 @@ public final class VersionMonitor {
         return others.values().stream()
                 .map(MemberVersion::server)
                 .reduce(info.apiVersion(), (one, other) -> ClusterVersion.isAbove(one, other) ? other : one);
-    }
-
-    private static boolean isLedByEtcd(Map<Long, MemberVersion> others, long leader) {
-        MemberVersion version = others.get(leader);
-        return version != null && version.etcd();
-    }
-
-    /** Returns true if this is the Quoin member with the lowest ID. One proposer is enough. */
-    private boolean isFirst(Map<Long, MemberVersion> others) {
-        return others.entrySet().stream()
-                .filter(other -> !other.getValue().etcd())
-                .allMatch(other -> Long.compareUnsigned(info.id(), other.getKey()) < 0);
     }
 
     private void decide(Agreed agreed, @Nullable String lowest, boolean raises, boolean behind) {

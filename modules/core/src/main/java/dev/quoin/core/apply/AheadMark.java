@@ -3,6 +3,7 @@ package dev.quoin.core.apply;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.consensus.AheadOfLog;
+import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Records in the store which entries were applied before they were durable in the local log. The row has no effect once
  * a later entry is applied, so it is never removed. No hash covers it. Owned by the apply thread.
  */
-final class AheadMark implements AheadOfLog {
+public final class AheadMark implements AheadOfLog {
     private static final byte[] ROW = "ahead_of_log".getBytes(UTF_8);
     private static final byte VERSION = 1;
     private static final int BYTES = 1 + 2 * Long.BYTES;
@@ -29,7 +30,20 @@ final class AheadMark implements AheadOfLog {
 
     @Override
     public void announce(long durableIndex, long lastIndex) {
-        unwritten = ByteBuffer.allocate(BYTES)
+        unwritten = encode(durableIndex, lastIndex);
+    }
+
+    /**
+     * Commits a change to a stopped member's store as if it were the entry after the end of the log. The engine then
+     * restarts its log after that index, so every member that joins gets the change in a snapshot.
+     */
+    public static void commitAfterLog(WriteTxn txn, long lastLogIndex) {
+        txn.put(Tables.META, ROW, encode(lastLogIndex, lastLogIndex + 1));
+        txn.commit(lastLogIndex + 1);
+    }
+
+    private static byte[] encode(long durableIndex, long lastIndex) {
+        return ByteBuffer.allocate(BYTES)
                 .put(VERSION)
                 .putLong(durableIndex)
                 .putLong(lastIndex)

@@ -3,12 +3,12 @@ package dev.quoin.core.maintenance;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.core.cluster.MemberContext;
+import dev.quoin.core.cluster.PeerVersions;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.internal.InternalRaftRequest;
-import dev.quoin.protocol.rpc.CompactionRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
@@ -31,6 +31,7 @@ public final class AutoCompactor {
     private final Clock clock;
     private final Store store;
     private final Proposer proposer;
+    private final PeerVersions peers;
     private final BooleanSupplier leading;
     private final CompactionOptions options;
     /** The sampled revisions of the last period, oldest first. */
@@ -45,7 +46,8 @@ public final class AutoCompactor {
      * Creates the compactor. On a follower it only samples revisions, so that it can continue the schedule if the
      * member becomes the leader.
      */
-    public AutoCompactor(MemberContext context, Proposer proposer, CompactionOptions options) {
+    public AutoCompactor(MemberContext context, Proposer proposer, PeerVersions peers, CompactionOptions options) {
+        this.peers = peers;
         this.agent = context.agent();
         this.clock = context.clock();
         this.store = context.store();
@@ -101,8 +103,7 @@ public final class AutoCompactor {
 
     private void compact(long revision, String mode, long retryNanos, Runnable next) {
         LOG.atInfo().addKeyValue("revision", revision).log("starting auto {} compaction", mode);
-        byte[] request =
-                CompactionRequest.newBuilder().setRevision(revision).build().toByteArray();
+        byte[] request = CompactionRequests.encode(revision, false, peers);
         proposer.propose(Proposal.own(InternalRaftRequest.COMPACTION_FIELD_NUMBER, request), outcome -> {
             EtcdError error = outcome.error();
             Runnable ended = () -> {

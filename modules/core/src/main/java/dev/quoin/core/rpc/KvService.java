@@ -11,6 +11,7 @@ import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.kv.TxnScans;
+import dev.quoin.core.maintenance.CompactionRequests;
 import dev.quoin.core.maintenance.Compactor;
 import dev.quoin.core.maintenance.Quota;
 import dev.quoin.core.propose.Proposal;
@@ -204,7 +205,8 @@ public final class KvService {
 
     private void compact(Call call, Caller caller, ByteBuffer request) {
         CompactionRequest compaction = Decoding.parse(() -> CompactionRequest.parseFrom(request.duplicate()));
-        Proposal proposal = Proposal.of(caller, InternalRaftRequest.COMPACTION_FIELD_NUMBER, request);
+        byte[] logged = CompactionRequests.encode(compaction.getRevision(), compaction.getPhysical(), peers);
+        Proposal proposal = Proposal.of(caller, InternalRaftRequest.COMPACTION_FIELD_NUMBER, ByteBuffer.wrap(logged));
         proposer.propose(proposal, outcome -> {
             if (compaction.getPhysical() && outcome.error() == null) {
                 compactor.whenRemoved(compaction.getRevision(), () -> CallResponses.send(call, outcome));

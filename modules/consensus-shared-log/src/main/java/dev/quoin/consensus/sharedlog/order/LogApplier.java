@@ -345,7 +345,7 @@ public final class LogApplier {
             throw new ClusterException(
                     Reason.CORRUPT,
                     "the shared log was started by a member that has another history: restore this member from the"
-                            + " same snapshot with the same flags, or use a new log and start this member first");
+                            + " same snapshot with the same tool and flags, including --bump-revision, or use a new log and start this member first");
         }
     }
 

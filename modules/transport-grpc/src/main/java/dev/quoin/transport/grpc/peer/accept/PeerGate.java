@@ -131,6 +131,9 @@ public final class PeerGate {
                     .log("refused a peer");
             if (why.message().startsWith(MEMBER_MISMATCH)) {
                 EtcdLogLines.addressedToOtherMember(hello.from());
+            } else if (why.message().startsWith(EtcdLogLines.CLUSTER_MISMATCH)) {
+                LOG.warn(
+                        "that peer belongs to another cluster, or was restored from another point or to another revision");
             }
         }
         return why;
