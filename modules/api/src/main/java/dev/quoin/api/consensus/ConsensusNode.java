@@ -137,6 +137,32 @@ public interface ConsensusNode extends AutoCloseable {
     }
 
     /**
+     * Replaces the limit on this member's part in elections. The limit applies to every message that the engine
+     * receives after this call. While its log is below the limit, the member also takes no commit index that rests on
+     * an earlier acknowledgment. May be called before {@link #start}. The limit is not stored.
+     *
+     * <p>Blocks: no.
+     *
+     * @return false if the engine supports neither this method nor {@link #readmit}. A rolled-back member then exits
+     */
+    default boolean limitElections(ElectionLimit limit) {
+        return false;
+    }
+
+    /**
+     * Prepares this leader for the return of a rolled-back member, which sends nothing meanwhile. The leader commits an
+     * entry that it appends after this call, and then forgets what the member has acknowledged.
+     *
+     * <p>Blocks: no.
+     *
+     * @param done receives the index and the term of that entry as the limit under which the member may return; fails
+     *     with {@code LEADER_CHANGED} unless this member leads from the call until then
+     */
+    default void readmit(long memberId, Completion<ElectionLimit> done) {
+        done.failed(new ClusterException(ClusterException.Reason.UNSUPPORTED, "this engine readmits no member"));
+    }
+
+    /**
      * Returns true if this member's log holds a membership change beyond its commit index. Other members may have
      * committed that change, and may have formed quorums that this member's configuration does not allow.
      *

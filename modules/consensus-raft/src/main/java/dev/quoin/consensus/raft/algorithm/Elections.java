@@ -132,6 +132,8 @@ final class Elections {
     void startCampaign(Campaign kind) {
         if (raft.isLeader()) {
             raft.trace.debug("%x does not campaign: it is the leader", raft.id);
+        } else if (!raft.isOwnLogElectable()) {
+            raft.trace.info("%x does not campaign: another member has a later log", raft.id);
         } else if (!raft.promotable()) {
             raft.trace.warn("%x does not campaign: it is not a voter, or it is installing a snapshot", raft.id);
         } else if (hasUnappliedConfChange()) {
@@ -235,11 +237,22 @@ final class Elections {
 
     // Voting
 
+    /** See {@link RaftNode#limitElections}. A member whose log is below the limit gives up its role and its leader. */
+    void limit(long lastIndex, long lastTerm, long minTerm) {
+        raft.electableIndex = lastIndex;
+        raft.electableTerm = lastTerm;
+        if (minTerm > raft.term
+                || ((raft.role != Role.FOLLOWER || raft.lead != RaftState.NONE) && !raft.isOwnLogElectable())) {
+            becomeFollower(Math.max(minTerm, raft.term), RaftState.NONE);
+        }
+    }
+
     /** Grants or rejects a vote. Learners vote too, because a learner may have been promoted without knowing it yet. */
     void onVoteRequest(VoteRequest request) {
         boolean undecided = raft.vote == RaftState.NONE && raft.lead == RaftState.NONE;
         boolean canVote = raft.vote == request.from() || undecided || (request.preVote() && request.term() > raft.term);
-        if (!canVote || !raft.log.isUpToDate(request.lastIndex(), request.lastTerm())) {
+        boolean isElectable = raft.isElectable(request.lastIndex(), request.lastTerm());
+        if (!canVote || !raft.log.isUpToDate(request.lastIndex(), request.lastTerm()) || !isElectable) {
             rejectVote(request);
             return;
         }

@@ -131,7 +131,10 @@ final class FollowerReplication {
     }
 
     void onHeartbeat(Heartbeat heartbeat) {
-        log.commitTo(heartbeat.commit());
+        // The commit index of a heartbeat rests on this member's acknowledgments, which a rollback may have undone.
+        if (raft.isOwnLogElectable()) {
+            log.commitTo(heartbeat.commit());
+        }
         raft.outbox.send(new HeartbeatResponse(raft.id, heartbeat.from(), raft.term, heartbeat.readContext()));
     }
 

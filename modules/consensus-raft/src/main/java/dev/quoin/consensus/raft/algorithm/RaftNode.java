@@ -185,6 +185,22 @@ public final class RaftNode {
         elections.forgetLeader();
     }
 
+    /**
+     * Makes this member campaign and vote only for a log that is at least as up to date as the given end, and moves it
+     * to {@code minTerm} if its term is lower. Zeros lift the limit.
+     */
+    public void limitElections(long lastIndex, long lastTerm, long minTerm) {
+        elections.limit(lastIndex, lastTerm, minTerm);
+    }
+
+    /** Makes a leader forget which entries a member has acknowledged. */
+    public void forgetProgress(long peer) {
+        Progress follower = followerToReport(peer);
+        if (follower != null && peer != raft.id) {
+            raft.tracker.progress().put(peer, raft.tracker.newMember(raft.log.lastIndex(), follower.isLearner()));
+        }
+    }
+
     /** Reports that the transport could not reach a peer, so messages to it were probably lost. */
     public void reportUnreachable(long peer) {
         Progress follower = followerToReport(peer);

@@ -39,6 +39,11 @@ final class RaftState {
     /** True while the log or the state machine makes no progress. A stalled member lets the others campaign first. */
     boolean stalled;
 
+    /** The end of the oldest log that this member may help to elect. Both are 0 unless it may have lost entries. */
+    long electableIndex;
+
+    long electableTerm;
+
     List<ReadState> readStates = new ArrayList<>();
 
     RaftState(RaftConfig config) {
@@ -82,10 +87,19 @@ final class RaftState {
         return new SoftState(lead, role);
     }
 
-    /** Returns true if this member may campaign: it is a voter and has no pending snapshot. */
+    /** Returns true if a log with this end satisfies {@link RaftNode#limitElections}. */
+    boolean isElectable(long lastIndex, long lastTerm) {
+        return lastTerm > electableTerm || (lastTerm == electableTerm && lastIndex >= electableIndex);
+    }
+
+    boolean isOwnLogElectable() {
+        return electableIndex == 0 || isElectable(log.lastIndex(), log.lastTerm());
+    }
+
+    /** Returns true if this member may campaign: it is a voter with an electable log and no pending snapshot. */
     boolean promotable() {
         Progress own = tracker.progress(id);
-        return own != null && !own.isLearner() && !log.hasPendingSnapshot();
+        return own != null && !own.isLearner() && !log.hasPendingSnapshot() && isOwnLogElectable();
     }
 
     /**

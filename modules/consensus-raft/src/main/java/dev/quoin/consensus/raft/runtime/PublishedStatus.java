@@ -119,8 +119,8 @@ final class PublishedStatus {
         return extent;
     }
 
-    /** Publishes the log's extent. Called on each tick, because peers do not need it for each entry. */
-    void publishExtent(RaftNode node) {
+    /** Runs in each round, because a rolled-back peer relies on this log's end to cover what it has acknowledged. */
+    private void publishExtent(RaftNode node) {
         long durable = node.durableCommit();
         extent = new LogExtent(node.lastIndex(), node.lastTerm(), durable, Math.max(0, node.termAt(durable)));
     }
@@ -201,6 +201,7 @@ final class PublishedStatus {
         long gap = node.committed() - applied;
         overloadedForUrgent = gap > URGENT_SHARE * maxApplyGap;
         overloaded = gap > maxApplyGap;
+        publishExtent(node);
         status = new ConsensusStatus(
                 node.term(),
                 node.lead(),

@@ -1,5 +1,6 @@
 package dev.quoin.consensus.raft.runtime;
 
+import dev.quoin.api.consensus.ElectionLimit;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotSource;
@@ -28,6 +29,7 @@ import dev.quoin.consensus.raft.runtime.member.ChangeDecision;
 import dev.quoin.consensus.raft.runtime.member.ConfHistory;
 import dev.quoin.consensus.raft.runtime.member.Memberships;
 import dev.quoin.consensus.raft.runtime.member.PendingChanges;
+import dev.quoin.consensus.raft.runtime.member.PendingReadmissions;
 import dev.quoin.consensus.raft.runtime.member.PendingTransfers;
 import dev.quoin.consensus.raft.runtime.propose.Admission;
 import dev.quoin.consensus.raft.runtime.propose.ProposalQueue;
@@ -52,6 +54,7 @@ final class RaftDriver {
     private final ReadBarriers reads;
     private final PendingChanges changes;
     private final PendingTransfers transfers;
+    private final PendingReadmissions readmissions = new PendingReadmissions();
     private final ConfHistory history = new ConfHistory();
     private final PublishedStatus published;
     private final WriteStages stages;
@@ -60,6 +63,7 @@ final class RaftDriver {
     private final PeerContact contact;
     private final EarlyElection earlyElection;
     private final long maxAheadBytes;
+    private ElectionLimit limit = ElectionLimit.NONE;
     private long applied;
     private long deliveredIndex;
 
@@ -150,9 +154,9 @@ final class RaftDriver {
         reads.tick(node, now);
         changes.tick(now);
         transfers.tick(now);
+        readmissions.tick(node);
         snapshots.tick(now);
         published.logOverloadChange();
-        published.publishExtent(node);
         if (node.committed() != writtenCommit) {
             writtenCommit = node.committed();
             work.writeCommit();
@@ -204,6 +208,17 @@ final class RaftDriver {
 
     void transfer(long to, Completion<Void> done) {
         transfers.begin(node, to, done, work.now());
+    }
+
+    void limitElections(ElectionLimit latest) {
+        if (latest != limit) {
+            limit = latest;
+            node.limitElections(latest.lastIndex(), latest.lastTerm(), latest.minTerm());
+        }
+    }
+
+    void readmit(long member, Completion<ElectionLimit> done) {
+        readmissions.begin(node, member, done);
     }
 
     void receive(PeerLinks.Received received) {
@@ -393,6 +408,7 @@ final class RaftDriver {
         reads.stop();
         changes.stop();
         transfers.stop();
+        readmissions.stop();
         snapshots.closePrepared();
     }
 

@@ -3,6 +3,7 @@ package dev.quoin.consensus.raft.runtime;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.ElectionLimit;
 import dev.quoin.api.consensus.LogExtent;
 import dev.quoin.api.consensus.MemberChange;
 import dev.quoin.api.consensus.Membership;
@@ -24,6 +25,7 @@ import dev.quoin.consensus.raft.runtime.snapshot.SnapshotStage;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ final class RaftMember implements ConsensusNode {
     private final SnapshotSpool spool;
     private final PublishedStatus published;
     private volatile @Nullable RaftThreads threads;
+    private volatile ElectionLimit limit = ElectionLimit.NONE;
     private volatile boolean stopped;
 
     private RaftMember(RaftOptions options, ConsensusContext context, LogStore log, SnapshotSpool spool) {
@@ -124,7 +127,7 @@ final class RaftMember implements ConsensusNode {
         if (threads != null || stopped) {
             throw new IllegalStateException("the member was already started or closed");
         }
-        RaftThreads begun = new RaftThreads(options, context, log, spool, published);
+        RaftThreads begun = new RaftThreads(options, context, log, spool, published, () -> limit);
         try {
             begun.start();
         } catch (RuntimeException e) {
@@ -170,20 +173,19 @@ final class RaftMember implements ConsensusNode {
 
     @Override
     public void change(MemberChange change, Completion<Membership> done) {
-        RaftThreads running = running();
-        if (running == null) {
-            done.failed(stoppedException());
-        } else if (!running.request(driver -> driver.change(change, done), () -> done.failed(stoppedException()))) {
-            done.failed(new ClusterException(Reason.OVERLOADED, "too many requests are pending"));
-        }
+        request(driver -> driver.change(change, done), done);
     }
 
     @Override
     public void transferLeader(long memberId, Completion<Void> done) {
+        request(driver -> driver.transfer(memberId, done), done);
+    }
+
+    private void request(Consumer<RaftDriver> task, Completion<?> done) {
         RaftThreads running = running();
         if (running == null) {
             done.failed(stoppedException());
-        } else if (!running.request(driver -> driver.transfer(memberId, done), () -> done.failed(stoppedException()))) {
+        } else if (!running.request(task, () -> done.failed(stoppedException()))) {
             done.failed(new ClusterException(Reason.OVERLOADED, "too many requests are pending"));
         }
     }
@@ -196,6 +198,17 @@ final class RaftMember implements ConsensusNode {
     @Override
     public Optional<LogExtent> logExtent() {
         return Optional.of(published.extent());
+    }
+
+    @Override
+    public boolean limitElections(ElectionLimit next) {
+        limit = next;
+        return true;
+    }
+
+    @Override
+    public void readmit(long memberId, Completion<ElectionLimit> done) {
+        request(driver -> driver.readmit(memberId, done), done);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quoin.consensus.raft.runtime;
 
 import dev.quoin.api.consensus.ConsensusContext;
+import dev.quoin.api.consensus.ElectionLimit;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.CostlyBatchEnd;
@@ -39,6 +40,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +81,7 @@ final class RaftThreads {
     private final Host host;
     private final LogStore log;
     private final PublishedStatus published;
+    private final Supplier<ElectionLimit> limit;
     private final long ownId;
     private final Agent raft;
     private final Agent write;
@@ -118,7 +121,9 @@ final class RaftThreads {
             ConsensusContext context,
             LogStore log,
             SnapshotSpool spool,
-            PublishedStatus published) {
+            PublishedStatus published,
+            Supplier<ElectionLimit> limit) {
+        this.limit = limit;
         this.options = options;
         this.context = context;
         this.host = context.host();
@@ -354,6 +359,7 @@ final class RaftThreads {
         if (isNew && !context.bootstrap().initialMembers().isEmpty()) {
             begun.bootstrap(initialEntries());
         } else {
+            begun.limitElections(limit.get());
             begun.campaignIfAlone();
         }
         begun.advance(options.advancedTicks());
@@ -464,6 +470,7 @@ final class RaftThreads {
         if (running == null) {
             otherwise.run();
         } else {
+            running.limitElections(limit.get());
             task.accept(running);
         }
     }
