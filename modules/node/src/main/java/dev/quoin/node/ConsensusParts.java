@@ -213,26 +213,27 @@ final class ConsensusParts {
         versions = new VersionMonitor(
                 context, peers, proposer, storage.rules, config.member(), gauge, storage.peerVersions);
         ClusterOptions cluster = options.cluster();
-        divergent = new DivergentMembers(peers, ownId, cluster.repairs(), host.meters());
+        history = new HistoryGuard(storage.store, ownId, peers.joinsRestore());
+        divergent = new DivergentMembers(peers, ownId, environment.home(), history::isUnconfirmed, host.meters());
         corruption = new CorruptionCheck(
                 context,
                 peers,
                 alarms,
                 divergent,
-                new BackgroundCheck(peers.snapshots(), environment.home(), ownId),
+                new BackgroundCheck(peers.snapshots(), ownId),
                 storage.hashes,
-                new CheckSchedule(context, storage.hashes, options.corruption(), storage.hashPolicy, storage.rules));
+                new CheckSchedule(context, storage.hashes, options.corruption(), storage.hashPolicy, storage.rules),
+                cluster.repairs());
         RepairSteps steps = new RepairSteps(
                 context, peers, changes, alarms, storage.rules, cluster, storage.peerVersions, host.meters());
         repairs = new RepairCoordinator(context, peers, reads, steps, corruption, cluster, host.meters());
         autoCompactor = new AutoCompactor(context, proposer, storage.peerVersions, options.compaction());
-        history = new HistoryGuard(storage.store, ownId, peers.joinsRestore());
         restoreCheck =
                 new RestoreCheck(housekeeping, host.clock(), storage.store, peers, storage.hashes, history, ownId);
         directoryIdGuard =
                 DirectoryIdGuard.of(storage.store, history, config.member().directoryId());
         peers.guard(directoryIdGuard);
-        rollbacks = consensus.logExtent().isEmpty() ? null : parts.add(rollbackGuard(config, environment));
+        rollbacks = consensus.logExtent().isEmpty() ? null : parts.add(rollbackGuard(config, environment, storage));
         peers.whenRemoved(removal::happened);
         MembersRpc.respond(peers, storage.store, storage.headers.message(0), machine::removalsAreDurable);
         VersionRpc.respond(peers, storage.store, config.member().apiVersion(), quotaSize::report);
@@ -257,16 +258,16 @@ final class ConsensusParts {
                                 housekeeping)));
     }
 
-    private RollbackGuard rollbackGuard(NodeConfig config, NodeEnvironment environment) {
+    private RollbackGuard rollbackGuard(NodeConfig config, NodeEnvironment environment, StorageParts storage) {
         ClusterOptions cluster = config.options().cluster();
         RollbackGuard guard = new RollbackGuard(
                 environment.host(),
-                config.member(),
-                new RollbackGuard.Options(environment.floorFile(), cluster.electionTimeout(), cluster.repairs()),
+                new RollbackGuard.Subject(config.member(), storage.store, machine.history(), maintenance::advanceLog),
+                new RollbackGuard.Options(environment.floorFile(), cluster.electionTimeout()),
                 consensus,
                 peers,
-                directoryIdGuard,
-                maintenance::advanceLog);
+                directoryIdGuard);
+        guard.whenDiverged(divergent::diverge);
         peers.guard(guard);
         return guard;
     }
@@ -303,11 +304,13 @@ final class ConsensusParts {
 
     void start(BooleanSupplier isBehind) {
         consensus.start();
-        if (rollbacks != null) {
-            rollbacks.start();
-        }
         trimmer.start();
-        maintenance.start(isBehind);
+        RollbackGuard guard = rollbacks;
+        if (guard == null) {
+            maintenance.start(isBehind);
+        } else {
+            guard.start(() -> maintenance.start(() -> isBehind.getAsBoolean() || guard.showsHistory()));
+        }
         versions.start();
         corruption.start();
         restoreCheck.start();

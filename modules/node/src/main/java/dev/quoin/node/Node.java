@@ -12,7 +12,6 @@ import dev.quoin.control.admission.Verdict;
 import dev.quoin.control.corruption.InitialCheck;
 import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.StoredMembership;
-import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.rpc.ApiMeters;
 import dev.quoin.core.store.Store;
@@ -163,14 +162,12 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task after this member has published its attributes and can serve clients.
+     * Runs a task after this member has published its attributes, has caught up and has passed its initial check.
      *
      * @param task runs on an agent; must not block
      */
     public void whenReady(Runnable task) {
-        if (cluster.rollbacks == null || !cluster.rollbacks.wasRefused()) {
-            cluster.maintenance.whenReady(task);
-        }
+        cluster.maintenance.whenReady(() -> cluster.corruption.whenChecked(task));
     }
 
     /** Runs a task when this member learns that it was removed from the cluster. */
@@ -179,17 +176,13 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task when a majority of the voters contradicts this member's hash, in the initial check or with automatic
-     * repair. In the initial check of a learner, one voter suffices. The caller must then stop the member.
+     * Runs a task when a majority of the voters contradicts this member's history or its hash. In the initial check of
+     * a learner, one voter suffices. The caller must then stop the member.
      *
      * @param task receives a one-line reason; must not block
      */
     public void whenDiverged(Consumer<String> task) {
-        cluster.divergent.whenDiverged(reason -> {
-            if (!config.options().cluster().repairs() || !cluster.history.isUnconfirmed()) {
-                task.accept(reason);
-            }
-        });
+        cluster.divergent.whenDiverged(task);
     }
 
     /** Returns true if a majority has contradicted this member. Only then may a repair replace its diverged data. */
@@ -207,16 +200,31 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task when this member learns that its data directory is a copy or was rolled back. The caller must then
-     * stop the member.
+     * Runs a task when this member learns that its data directory is a copy, was rolled back or replaces a lost one.
+     * The member then hears no leader, until it catches up or is {@linkplain #whenRefused refused}.
      *
      * @param task must not block
      */
-    public void whenRefused(Consumer<RollbackGuard.Refusal> task) {
+    public void whenBehind(Runnable task) {
         if (cluster.rollbacks != null) {
-            cluster.rollbacks.whenRefused(task);
+            cluster.rollbacks.whenBehind(task);
         }
     }
+
+    /**
+     * Runs a task when a member that is {@linkplain #whenBehind behind} cannot catch up. The caller must then stop it
+     * without a repair, which would remove the original of a copy.
+     *
+     * @param task receives a one-line reason; must not block
+     */
+    public void whenRefused(Consumer<Refusal> task) {
+        if (cluster.rollbacks != null) {
+            cluster.rollbacks.whenRefused(reason -> task.accept(new Refusal(reason, false)));
+        }
+    }
+
+    /** The verdict that this member's data directory must not be used. */
+    public record Refusal(String reason, boolean isAtOwnAddress) {}
 
     /** Fails the health checks and avoids leadership from now on, but continues to serve. */
     public void beginStop() {

@@ -174,13 +174,14 @@ final class Services {
         new LockService(contenders).register(methods);
         new ElectionService(contenders).register(methods);
         clientApi = new ExternalGate(retrying, storage.auth.external, cluster.reads, health, this::gateBudget);
-        relay.start(clientApi.forRelayedCalls(), storage.watches::shown);
+        relay.start(clientApi.forRelayedCalls(), storage.watches::shown, cluster.corruption::withholdsData);
         HealthPages checks = new HealthPages(
                 storage.store,
                 cluster.consensus,
                 cluster.reads,
                 cluster.role,
                 health,
+                cluster.corruption::withholdsData,
                 config.member().apiVersion(),
                 host.meters());
         pages = checks;

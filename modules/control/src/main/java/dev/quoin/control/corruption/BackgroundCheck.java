@@ -2,9 +2,9 @@ package dev.quoin.control.corruption;
 
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.core.peer.SnapshotGate;
-import dev.quoin.core.snapshot.BackendHome;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,21 +20,29 @@ public final class BackgroundCheck {
     private static final long STALL_NANOS = 10_000_000_000L;
 
     private final SnapshotGate snapshots;
-    private final BackendHome home;
     private final String name;
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
     private volatile CheckState state = CheckState.IDLE;
     private int misses;
 
     /** Creates a check that is not due. */
-    public BackgroundCheck(SnapshotGate snapshots, BackendHome home, long ownId) {
+    public BackgroundCheck(SnapshotGate snapshots, long ownId) {
         this.snapshots = snapshots;
-        this.home = home;
         this.name = Long.toHexString(ownId);
     }
 
     void begin() {
-        LOG.info("starting initial corruption check in the background, because the store is large");
+        LOG.info(
+                "starting initial corruption check in the background, because the store is large; this member replicates meanwhile, but serves no clients");
         moveTo(CheckState.UNCHECKED);
+    }
+
+    void whenReleased(Runnable task) {
+        if (state == CheckState.IDLE) {
+            task.run();
+        } else {
+            released.thenRun(task);
+        }
     }
 
     CheckState state() {
@@ -108,11 +116,6 @@ public final class BackgroundCheck {
         moveTo(CheckState.CONFIRMED);
     }
 
-    /** Keeps this member from starting again until a majority confirms its hash. */
-    void markDiverged() {
-        home.setDiverged(true);
-    }
-
     /**
      * Handles a comparison with neither a majority nor a difference. As in etcd, silent peers are skipped. Silence does
      * not end a dispute, because the silent voter may be the one with the right data.
@@ -138,6 +141,7 @@ public final class BackgroundCheck {
             snapshots.hold();
         } else if (previous.holdsSnapshots() && !next.holdsSnapshots()) {
             snapshots.release();
+            released.complete(null);
         }
     }
 }

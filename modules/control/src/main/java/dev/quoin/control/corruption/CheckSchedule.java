@@ -12,15 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the point of the next comparison. If {@link HashPolicy} prefers it, the members first compare the much
  * cheaper scan checksum, and compute hashes only if the checksums differ. Confined to the member's shared agent.
- *
- * <p>On a shared log, members of earlier releases could diverge unnoticed. After all are upgraded, the leader therefore
- * compares the present revision until all have agreed once. This baseline is not stored, so each process repeats it.
  */
 public final class CheckSchedule {
-    /** The format level from which members on a shared log prove that their states follow one history. */
-    private static final int BASELINE_FORMATS = 3;
-
-    private final boolean isOnSharedLog;
     private final Store store;
     private final Clock clock;
     private final HashKeeper hashes;
@@ -30,8 +23,6 @@ public final class CheckSchedule {
     private HashPoint complete = new HashPoint(-1, -1);
     private long lastAtCompaction;
     private long lastAtPresent;
-    private boolean wereAllUpgraded;
-    private boolean isBaselineDue;
     /** True if the last scan found a difference or missed a member, so that the next comparison needs hashes. */
     private boolean isHashDue;
     /** The members whose checksum differed, until their hashes have been compared. ID 0 stands for all members. */
@@ -43,7 +34,6 @@ public final class CheckSchedule {
     /** Creates the schedule. */
     public CheckSchedule(
             MemberContext context, HashKeeper hashes, CorruptionOptions options, HashPolicy policy, StateRules rules) {
-        this.isOnSharedLog = !context.consensus().needsQuorum();
         this.store = context.store();
         this.clock = context.clock();
         this.hashes = hashes;
@@ -75,17 +65,11 @@ public final class CheckSchedule {
     /** Returns the leader's next periodic comparison, or null if none is due. */
     @Nullable
     Plan periodic() {
-        boolean areAllUpgraded = policy.peers().commonFormats() >= BASELINE_FORMATS;
-        if (areAllUpgraded != wereAllUpgraded) {
-            wereAllUpgraded = areAllUpgraded;
-            isBaselineDue = areAllUpgraded && isOnSharedLog;
-        }
         if (isHashDue) {
             return new Plan(present(), true);
         }
         boolean atCompaction = isDue(options.atCompactions(), lastAtCompaction);
-        boolean atPresent = isDue(options.atPresent(), lastAtPresent)
-                || (isBaselineDue && isDue(options.atCompactions(), lastAtPresent));
+        boolean atPresent = isDue(options.atPresent(), lastAtPresent);
         if (policy.prefersScan()) {
             if (atPresent || (atCompaction && store.compacted() > complete.compacted())) {
                 restartPeriods();
@@ -114,11 +98,10 @@ public final class CheckSchedule {
      *
      * @param needsAll true if a scan counts only if every member took part
      */
-    List<Long> ended(HashRound round, Findings found, boolean isAtPresent, boolean needsAll) {
+    List<Long> ended(HashRound round, Findings found, boolean needsAll) {
         HashVerdict verdict = found.verdict();
         if (verdict.complete() && !found.hasDifference()) {
             complete = round.point();
-            isBaselineDue &= !isAtPresent;
         }
         List<Long> remaining = suspects.stream()
                 .filter(id -> id == 0 || id == found.ownId() || round.members().contains(id))

@@ -62,7 +62,7 @@ enum CheckState {
         return isDue() || this == SETTLING;
     }
 
-    /** Returns true if this member must not spread its data. */
+    /** Returns true if this member must neither spread its data nor serve it. */
     boolean holdsSnapshots() {
         return isDue() || this == DIVERGED;
     }

@@ -19,10 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically compares the members' hashes while this member is the leader, and raises a CORRUPT alarm for members
- * that differ. Hashing reads the whole store, so the pause between comparisons is 20 times the duration of the last
- * hash, unless a repair waits for the result. With automatic repair, a member that a majority of the voters contradicts
- * is told to stop instead.
+ * Periodically compares the members' hashes while this member is the leader, and stops those that a majority of the
+ * voters contradicts. Other differences raise a CORRUPT alarm. Hashing reads the whole store, so the pause between
+ * comparisons is 20 times the duration of the last hash, unless a repair waits for the result.
  *
  * <p>This class drives the comparisons. {@link CheckSchedule} chooses their points, {@link HashRound} gathers the
  * hashes, and {@link CorruptionRules} decides what follows. A member without peers scans too, because that reveals
@@ -92,7 +91,8 @@ public final class CorruptionCheck {
             DivergentMembers divergent,
             BackgroundCheck initial,
             HashKeeper hashes,
-            CheckSchedule schedule) {
+            CheckSchedule schedule,
+            boolean repairs) {
         this.agent = context.agent();
         this.clock = context.clock();
         this.store = context.store();
@@ -104,23 +104,33 @@ public final class CorruptionCheck {
         this.initial = initial;
         this.hashes = hashes;
         this.schedule = schedule;
-        this.pollNanos = divergent.isEnabled()
-                ? TICK
-                : Math.clamp(schedule.shortestPeriod() / TICKS_PER_PERIOD, TICK, MAX_TICK_NANOS);
+        this.pollNanos =
+                repairs ? TICK : Math.clamp(schedule.shortestPeriod() / TICKS_PER_PERIOD, TICK, MAX_TICK_NANOS);
     }
 
     /**
-     * Takes over the initial corruption check if the store is too large for the start to wait for its hash. Called
-     * before {@link #start}.
+     * Takes over the initial corruption check if the store is too large for the quorum to wait for its hash. The member
+     * then replicates and votes during the check. Called before {@link #start}.
      *
      * @return false if the caller must run the {@link InitialCheck}
      */
     public boolean takeOverInitialCheck() {
         int maxBytes = store.tuning().checkAfterStartBytes();
-        if (maxBytes > 0 && store.inUseBytes() > maxBytes) {
+        boolean isLarge = maxBytes > 0 && store.inUseBytes() > maxBytes;
+        if (isLarge && !PeerDirectory.others(store, ownId).isEmpty()) {
             initial.begin();
         }
-        return initial.state().isDue();
+        return isLarge;
+    }
+
+    /** Returns true while the initial check has no result, so that this member must not serve its data. Thread-safe. */
+    public boolean withholdsData() {
+        return initial.state().holdsSnapshots();
+    }
+
+    /** Runs a task as soon as this member {@linkplain #withholdsData withholds} no data. The task must not block. */
+    public void whenChecked(Runnable task) {
+        initial.whenReleased(task);
     }
 
     /** Starts the periodic check. */
@@ -144,7 +154,7 @@ public final class CorruptionCheck {
         if (initial.state() == CheckState.DIVERGED) {
             return;
         }
-        agent.schedule(running == null ? pollNanos : TICK, this::tick);
+        agent.schedule(running == null && !initial.state().isRunning() ? pollNanos : TICK, this::tick);
         if (initial.state() == CheckState.SETTLING && !results.hasClusterAlarm()) {
             initial.settled();
         }
@@ -277,11 +287,9 @@ public final class CorruptionCheck {
 
     private void conclude(Comparison current, ConsensusStatus status, Findings found) {
         HashRound round = current.round;
-        CorruptionRules.Self self =
-                new CorruptionRules.Self(status.leader(), status.learner(), divergent.isEnabled(), divergent.canStop());
+        CorruptionRules.Self self = new CorruptionRules.Self(status.leader(), status.learner());
         CorruptionRules.Decision decision = CorruptionRules.decide(initial.state(), self, found);
-        List<Long> suspects = schedule.ended(
-                round, found, current.isAtPresent, initial.state().isDue());
+        List<Long> suspects = schedule.ended(round, found, initial.state().isDue());
         Runnable act = () -> act(decision.action(), round, found, suspects);
         if (decision.clearsAlarm() && results.hasClusterAlarm()) {
             // Unlike an offer, a timer is never refused. A lost task would leave a diverged member running.
@@ -301,35 +309,25 @@ public final class CorruptionCheck {
                 results.checksumsDiffer(point);
                 pause.skip();
             }
-            case WARN -> logDifference(found);
-            case REPAIR_OUTVOTED -> {
+            case WARN -> logDifference();
+            case STOP_OUTVOTED -> {
+                // One member's start must not stop the writes of all, so only the leader falls back to the alarm.
+                boolean leads = consensus.status().leader();
                 for (long id : found.outvoted()) {
-                    divergent.tell(id, round.urls(id), point, () -> agent.offer(() -> results.raise(id, point)));
+                    Runnable alarm = () -> agent.offer(() -> results.raise(id, point));
+                    divergent.tell(id, round.urls(id), point, leads ? alarm : () -> {});
                 }
             }
-            case REPAIR_SELF -> divergent.diverge(point);
-            case EXIT -> {
-                logDifference(found);
-                if (found.outvoted().isEmpty()) {
-                    divergent.yieldToVoter(point);
-                } else {
-                    initial.markDiverged();
-                    divergent.diverge(point);
-                }
+            case STOP_SELF -> divergent.diverge(point);
+            case YIELD -> {
+                logDifference();
+                divergent.yieldToVoter(point);
             }
         }
     }
 
-    private static void logDifference(Findings found) {
-        if (found.outvoted().isEmpty()) {
-            LOG.error("initial corruption check found different hashes, and no majority agrees");
-        } else {
-            LOG.atError()
-                    .addKeyValue(
-                            "member-ids",
-                            found.outvoted().stream().map(Long::toHexString).toList())
-                    .log("initial corruption check found members whose hash differs from that of the majority");
-        }
+    private static void logDifference() {
+        LOG.error("initial corruption check found different hashes, and no majority agrees");
     }
 
     private long now() {

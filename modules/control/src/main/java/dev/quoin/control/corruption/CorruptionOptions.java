@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record CorruptionOptions(Duration atCompactions, Duration atPresent, boolean initial) {
     /** The default options. */
-    public static final CorruptionOptions DEFAULT = new CorruptionOptions(Duration.ofMinutes(1), Duration.ZERO);
+    public static final CorruptionOptions DEFAULT = new CorruptionOptions(Duration.ofMinutes(1), Duration.ofMinutes(5));
 
     /** Creates options without the initial check. */
     public CorruptionOptions(Duration atCompactions, Duration atPresent) {

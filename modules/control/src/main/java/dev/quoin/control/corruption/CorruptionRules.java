@@ -4,13 +4,8 @@ package dev.quoin.control.corruption;
 final class CorruptionRules {
     private CorruptionRules() {}
 
-    /**
-     * The role and the abilities of the comparing member.
-     *
-     * @param repairs whether automatic repair is enabled
-     * @param canStop false for an embedded member, which raises the alarm instead of exiting
-     */
-    record Self(boolean leader, boolean learner, boolean repairs, boolean canStop) {}
+    /** The role of the comparing member. */
+    record Self(boolean leader, boolean learner) {}
 
     enum Action {
         NONE,
@@ -20,12 +15,12 @@ final class CorruptionRules {
         COMPARE_HASHES,
         /** Logs that other members differ. One member's start must not stop the writes of all. */
         WARN,
-        /** Tells all outvoted members to repair themselves. */
-        REPAIR_OUTVOTED,
-        /** Stops this member for a repair. */
-        REPAIR_SELF,
-        /** Stops this member without a repair. If it was outvoted, also marks its data as diverged. */
-        EXIT
+        /** Tells all outvoted members to stop. This member may be one of them. */
+        STOP_OUTVOTED,
+        /** Stops this outvoted member. */
+        STOP_SELF,
+        /** Stops this learner, although no majority has decided. Its data is not marked as diverged. */
+        YIELD
     }
 
     /** A decision. If {@code clearsAlarm} is set, the alarm of a dispute is cleared before this member stops. */
@@ -34,12 +29,12 @@ final class CorruptionRules {
     static Decision decide(CheckState state, Self self, Findings found) {
         Action action = action(state, self, found);
         boolean isOutvoted = found.outvoted().contains(found.ownId());
-        boolean stops = action == Action.EXIT || (action == Action.REPAIR_OUTVOTED && isOutvoted);
+        boolean stops = action == Action.YIELD || (action == Action.STOP_OUTVOTED && isOutvoted);
         // A member that stops clears the alarm too, because the others may have no initial check that would.
         boolean endsDispute = stops
                 ? state.isDue() && isOutvoted && found.outvoted().size() == 1
                 : state == CheckState.SETTLING && found.isConfirmed() && !found.hasDifference();
-        CheckState next = stops && state.isRunning() && self.canStop() ? CheckState.DIVERGED : next(state, found);
+        CheckState next = stops && state.isRunning() ? CheckState.DIVERGED : next(state, found);
         return new Decision(action, endsDispute && !found.missedRunningMember(), next);
     }
 
@@ -47,7 +42,7 @@ final class CorruptionRules {
         boolean judgesOthers = state.isRunning() || self.leader();
         boolean isOutvoted = found.outvoted().contains(found.ownId());
         if (!judgesOthers) {
-            return !found.isScan() && self.repairs() && isOutvoted ? Action.REPAIR_SELF : Action.NONE;
+            return !found.isScan() && isOutvoted ? Action.STOP_SELF : Action.NONE;
         }
         if (!found.hasDifference()) {
             return Action.REPORT;
@@ -55,17 +50,16 @@ final class CorruptionRules {
         if (found.isScan()) {
             return Action.COMPARE_HASHES;
         }
-        boolean hasMajority = !found.outvoted().isEmpty();
-        if (hasMajority && self.repairs()) {
-            return Action.REPAIR_OUTVOTED;
+        if (!found.outvoted().isEmpty()) {
+            return Action.STOP_OUTVOTED;
         }
         if (state.isRunning() && !found.isContradicted()) {
             // Only learners differ.
             return Action.WARN;
         }
         // No quorum needs a learner, so it yields even without a majority, unless a voter agrees with it.
-        if (state.isRunning() && self.canStop() && (hasMajority || self.learner())) {
-            return isOutvoted || (state.isDue() && !found.isSupported()) ? Action.EXIT : Action.WARN;
+        if (state.isRunning() && self.learner()) {
+            return state.isDue() && !found.isSupported() ? Action.YIELD : Action.WARN;
         }
         return Action.REPORT;
     }

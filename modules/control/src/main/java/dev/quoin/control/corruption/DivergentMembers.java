@@ -5,18 +5,20 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
 import dev.quoin.core.peer.PeerHub;
+import dev.quoin.core.snapshot.BackendHome;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a member that a majority of the voters contradicts its hash. That member repeats the comparison, and then stops
- * and asks to be repaired, so the cluster needs no CORRUPT alarm. Thread-safe.
+ * Tells a member that a majority of the voters contradicts its hash. That member repeats the comparison, marks its data
+ * and stops, so the cluster needs no CORRUPT alarm and keeps taking writes. Thread-safe.
  */
 public final class DivergentMembers {
     private static final Logger LOG = LoggerFactory.getLogger(DivergentMembers.class);
@@ -24,56 +26,45 @@ public final class DivergentMembers {
 
     private final PeerHub peers;
     private final long ownId;
-    private final boolean enabled;
+    private final BackendHome home;
+    private final BooleanSupplier isUnconfirmed;
     private final Meters.Counter mismatches;
     private final CompletableFuture<String> diverged = new CompletableFuture<>();
     private final AtomicReference<@Nullable HashPoint> reported = new AtomicReference<>();
-    private volatile boolean canStop;
     private volatile boolean isOutvoted;
 
     /**
      * Registers the RPC handler and the metric.
      *
-     * @param enabled whether automatic repair is enabled on this member
+     * @param isUnconfirmed true while this member is restored, and its peers may still have the former data
      */
-    public DivergentMembers(PeerHub peers, long ownId, boolean enabled, Meters meters) {
+    public DivergentMembers(PeerHub peers, long ownId, BackendHome home, BooleanSupplier isUnconfirmed, Meters meters) {
         this.peers = peers;
         this.ownId = ownId;
-        this.enabled = enabled;
+        this.home = home;
+        this.isUnconfirmed = isUnconfirmed;
         this.mismatches = meters.counter(
                 "quoin_repair_hash_mismatches_total",
-                "Times that this member, as the leader, told a member with a wrong hash to stop and be repaired.");
-        if (enabled) {
-            peers.respond(METHOD, this::onRequest);
-        }
+                "Times that this member, as the leader, told a member with a wrong hash to stop.");
+        peers.respond(METHOD, this::onRequest);
     }
 
     /** Runs a task with the reason when this member learns that its data is wrong. The task must not block. */
     public void whenDiverged(Consumer<String> task) {
-        canStop = true;
         diverged.thenAccept(task);
-    }
-
-    /** Returns false if {@link #diverge} has no effect, as in an embedded member. */
-    boolean canStop() {
-        return canStop;
-    }
-
-    boolean isEnabled() {
-        return enabled;
     }
 
     /**
      * Tells a member, which may be this one, that its hash at a point is wrong. If the member does not respond, the
      * next comparison tells it again.
      *
-     * @param unsupported runs on any thread if the member does not repair itself
+     * @param unsupported runs on any thread if the member cannot be told, like an etcd member
      */
     void tell(long member, List<URI> urls, HashPoint point, Runnable unsupported) {
         LOG.atError()
                 .addKeyValue("member-id", Long.toHexString(member))
                 .addKeyValue("revision", point.revision())
-                .log("a member's hash differs from that of a majority of the voters; asking it to repair itself");
+                .log("a member's hash differs from that of a majority of the voters; asking it to stop");
         mismatches.increment();
         if (member == ownId) {
             diverge(point);
@@ -83,7 +74,7 @@ public final class DivergentMembers {
             peers.call(url, METHOD, point.encode(), new Completion<>() {
                 @Override
                 public void done(byte[] response) {
-                    // If the member finds the same, it stops and sends a repair request.
+                    // If the member finds the same, it stops.
                 }
 
                 @Override
@@ -97,7 +88,9 @@ public final class DivergentMembers {
     }
 
     private void onRequest(byte[] request, Completion<byte[]> respond) {
-        reported.set(HashPoint.decode(request));
+        if (!isUnconfirmed.getAsBoolean()) {
+            reported.set(HashPoint.decode(request));
+        }
         respond.done(new byte[0]);
     }
 
@@ -125,7 +118,14 @@ public final class DivergentMembers {
 
     /** Stops this member, because its own comparison has shown that its hash is wrong. */
     void diverge(HashPoint point) {
+        diverge("a majority of the voters has a different hash at revision " + point.revision());
+    }
+
+    /** Stops this member, and keeps it from starting until a majority confirms its hash. Writes a file. */
+    public void diverge(String evidence) {
         isOutvoted = true;
-        diverged.complete("a majority of the voters has a different hash at revision " + point.revision());
+        home.setDiverged(true);
+        diverged.complete("this member has diverged: " + evidence + "; its files may hold the only copy of"
+                + " acknowledged writes: follow \"Repair a corrupt member\" in docs/recovery.md");
     }
 }

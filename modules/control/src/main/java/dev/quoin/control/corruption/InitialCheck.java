@@ -37,9 +37,10 @@ public final class InitialCheck {
     private static final Logger LOG = LoggerFactory.getLogger(InitialCheck.class);
     private static final int INBOX = 4;
     private static final long TICK = 200_000_000L;
-    private static final String REMEDY = " in an earlier check, and they do not confirm its hash now: remove the member"
-            + " and add it again without data; to use this data anyway, as with --force-new-cluster, delete"
-            + " member/store/diverged in the data directory";
+    private static final String REMEDY =
+            " in an earlier check: it has diverged, and they do not confirm its hash now; remove the member"
+                    + " and add it again without data; to use this data anyway, as with --force-new-cluster, delete"
+                    + " member/store/diverged in the data directory";
 
     private final Host host;
     private final PeerTransport peers;

@@ -19,30 +19,26 @@ class CorruptionRulesTest {
     @CsvSource({
         "UNCHECKED, AAA, -, REPORT, false, CONFIRMED",
         "UNCHECKED, A??, -, REPORT, false, UNCHECKED",
-        "UNCHECKED, AAB, -, WARN, false, SETTLING",
+        "UNCHECKED, AAB, -, STOP_OUTVOTED, false, SETTLING",
         "UNCHECKED, ABB, scan, COMPARE_HASHES, false, DISPUTED",
         "UNCHECKED, AB?, -, REPORT, false, DISPUTED",
         "DISPUTED, A??, -, REPORT, false, DISPUTED",
-        "DISPUTED, ABB, -, EXIT, true, DIVERGED",
-        "DISPUTED, ABB, missed, EXIT, false, DIVERGED",
-        "DISPUTED, ABB, repairs, REPAIR_OUTVOTED, true, DIVERGED",
-        "DISPUTED, ABB, embedded, REPORT, false, DISPUTED",
+        "DISPUTED, ABB, -, STOP_OUTVOTED, true, DIVERGED",
+        "DISPUTED, ABB, missed, STOP_OUTVOTED, false, DIVERGED",
         "SETTLING, AA?, -, REPORT, true, SETTLING",
-        "SETTLING, AAB, -, WARN, false, SETTLING",
-        "UNCHECKED, aB, -, EXIT, false, DIVERGED",
-        "UNCHECKED, aB, repairs, EXIT, false, DIVERGED",
-        "UNCHECKED, aBa, -, EXIT, false, DIVERGED",
+        "SETTLING, AAB, -, STOP_OUTVOTED, false, SETTLING",
+        "UNCHECKED, aB, -, YIELD, false, DIVERGED",
+        "UNCHECKED, aBa, -, YIELD, false, DIVERGED",
         "UNCHECKED, aAB?, -, WARN, false, DISPUTED",
-        "DISPUTED, aABB, -, EXIT, false, DIVERGED",
+        "DISPUTED, aABB, -, STOP_OUTVOTED, false, DIVERGED",
         "UNCHECKED, Ab, leader, WARN, false, UNCHECKED",
-        "UNCHECKED, Ab, leader embedded, WARN, false, UNCHECKED",
         "IDLE, Ab, leader, REPORT, false, IDLE",
-        "UNCHECKED, aAAB, -, WARN, false, SETTLING",
+        "UNCHECKED, aAAB, -, STOP_OUTVOTED, false, SETTLING",
         "UNCHECKED, aAb, -, WARN, false, UNCHECKED",
-        "IDLE, AAB, leader, REPORT, false, IDLE",
-        "IDLE, AAB, leader repairs, REPAIR_OUTVOTED, false, IDLE",
-        "IDLE, AAB, repairs, NONE, false, IDLE",
-        "IDLE, ABB, repairs, REPAIR_SELF, false, IDLE",
+        "IDLE, AAB, leader, STOP_OUTVOTED, false, IDLE",
+        "IDLE, AB?, leader, REPORT, false, IDLE",
+        "IDLE, AAB, -, NONE, false, IDLE",
+        "IDLE, ABB, -, STOP_SELF, false, IDLE",
     })
     void decides(
             CheckState state,
@@ -84,11 +80,7 @@ class CorruptionRulesTest {
         }
         return CorruptionRules.decide(
                 state,
-                new CorruptionRules.Self(
-                        traits.contains("leader"),
-                        !voters.contains(1L),
-                        traits.contains("repairs"),
-                        !traits.contains("embedded")),
+                new CorruptionRules.Self(traits.contains("leader"), !voters.contains(1L)),
                 new Findings(1, traits.contains("scan"), hashes, letters.length(), voters, traits.contains("missed")));
     }
 }

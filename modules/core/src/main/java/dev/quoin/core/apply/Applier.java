@@ -20,6 +20,7 @@ import dev.quoin.core.cluster.ClusterVersion;
 import dev.quoin.core.cluster.MemberChanges;
 import dev.quoin.core.cluster.MemberVeto;
 import dev.quoin.core.etcdformat.LoggedRequests;
+import dev.quoin.core.history.AppliedHistory;
 import dev.quoin.core.kv.ResponseLimit;
 import dev.quoin.core.propose.Envelope;
 import dev.quoin.core.propose.PendingRequests;
@@ -35,6 +36,7 @@ import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.internal.InternalRaftRequest;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +64,7 @@ public final class Applier implements StateMachine {
     private final HeapBudget responses;
     private final AheadMark ahead;
     private final NoteRows notes;
+    private final AppliedHistory history = new AppliedHistory();
     private final StoreTxn.Listener onLargeRequest = this::firstPartCommitted;
     private long term;
     private volatile long appliedBytes;
@@ -106,8 +109,16 @@ public final class Applier implements StateMachine {
      */
     private void load() {
         term = store.appliedTerm();
+        try (StoreView view = store.openView()) {
+            history.load(view.backend(), appliedIndex(), term);
+        }
         operations.load();
         listener.load();
+    }
+
+    /** Returns the summary of the applied entries. Thread-safe. */
+    public AppliedHistory history() {
+        return history;
     }
 
     @Override
@@ -125,8 +136,8 @@ public final class Applier implements StateMachine {
     @Override
     public long restoreId() {
         try (StoreView view = store.openView()) {
-            ClusterHistory history = ClusterHistory.of(view.backend());
-            return history != null && history.restored() ? history.id() : 0;
+            ClusterHistory origin = ClusterHistory.of(view.backend());
+            return origin != null && origin.restored() ? origin.id() : 0;
         }
     }
 
@@ -155,14 +166,17 @@ public final class Applier implements StateMachine {
             do {
                 Entry entry = entries.get(next++);
                 bytes += entry.command().length;
-                if (entry.command().length > 0) {
-                    applyOne(txn, entry);
+                byte[] command = entry.command().length == 0 ? entry.command() : LoggedRequests.toV3(entry.command());
+                if (command.length > 0) {
+                    applyOne(txn, entry, command);
                 }
+                history.add(entry.index(), entry.term(), content(command));
                 // Advance the term and the applied index last. If a large request is split across several commits, the
                 // intermediate commits must carry the previous entry's index and term.
                 recordTerm(txn, entry.term());
                 txn.applied(entry.index());
             } while (next < entries.size() && !txn.isFull(pendingResponseBytes));
+            history.writeTo(txn.tables());
         } catch (RuntimeException | Error e) {
             pendingResponses.discard();
             store.rollback(txn);
@@ -240,11 +254,26 @@ public final class Applier implements StateMachine {
         }
     }
 
-    private void applyOne(StoreTxn txn, Entry entry) {
-        byte[] command = LoggedRequests.toV3(entry.command());
-        if (command.length == 0) {
-            return;
-        }
+    /** Returns the content of the command that was applied last. An export or an import rewrites two kinds. */
+    private long content(byte[] command) {
+        return command.length == 0
+                        || envelope.operation() == InternalRaftRequest.CLUSTER_MEMBER_ATTR_SET_FIELD_NUMBER
+                        || envelope.operation() == InternalRaftRequest.CLUSTER_VERSION_SET_FIELD_NUMBER
+                ? AppliedHistory.NO_CONTENT
+                : history.contentOf(command);
+    }
+
+    /** Begins the transaction of a membership entry. etcd has another context, so the content is only the member ID. */
+    private StoreTxn beginChange(long index, long entryTerm, long content) {
+        StoreTxn txn = store.begin();
+        recordTerm(txn, entryTerm);
+        notes.writeTo(txn);
+        history.add(index, entryTerm, content);
+        history.writeTo(txn.tables());
+        return txn;
+    }
+
+    private void applyOne(StoreTxn txn, Entry entry, byte[] command) {
         envelope.read(command);
         Waiter waiter = pending.take(envelope.id());
         if (waiter != null) {
@@ -280,9 +309,7 @@ public final class Applier implements StateMachine {
 
     @Override
     public String applyChange(long index, long entryTerm, MemberChange change, Membership after) {
-        StoreTxn txn = store.begin();
-        recordTerm(txn, entryTerm);
-        notes.writeTo(txn);
+        StoreTxn txn = beginChange(index, entryTerm, change.memberId());
         boolean removesVoter = change.kind() == MemberChange.Kind.REMOVE
                 && ClusterTable.configuration(txn.backend()).voters().contains(change.memberId());
         MemberVeto veto = changes.apply(txn, change);
@@ -321,9 +348,7 @@ public final class Applier implements StateMachine {
 
     @Override
     public void applyMembership(long index, long entryTerm, Membership after) {
-        StoreTxn txn = store.begin();
-        recordTerm(txn, entryTerm);
-        notes.writeTo(txn);
+        StoreTxn txn = beginChange(index, entryTerm, AppliedHistory.NO_CONTENT);
         ClusterTable.configuration(txn.tables(), after);
         store.commit(txn, index);
         listener.applied(index);

@@ -1,58 +1,85 @@
 package dev.quoin.core.peer;
 
+import dev.quoin.core.history.HistorySummary;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a process that both ends send in the handshake of a message stream.
  *
- * @param dials true if the sender has dialed a URL of the receiver for this stream
- * @param isLearner true if the sender has no vote
- * @param hasRecentReport true if a process of the receiver's member has reported its floor a moment ago
- * @param processId a random number, which tells two processes with one data directory ID apart
  * @param receiversFloor the floor that the sender has on record for the receiver
  */
-record Greeting(
-        boolean dials,
-        boolean isLearner,
-        boolean hasRecentReport,
-        long directoryId,
-        long processId,
-        long lastIndex,
-        long lastTerm,
-        LogFloor receiversFloor) {
+record Greeting(Set<Flag> flags, Claim claim, long lastIndex, long lastTerm, LogFloor receiversFloor) {
     private static final byte VERSION = 1;
-    private static final int DIALS = 1;
-    private static final int LEARNER = 2;
-    private static final int RECENT_REPORT = 4;
-    private static final int BYTES = 2 + 4 * Long.BYTES + LogFloor.BYTES;
+    private static final int FIXED_BYTES = 2 + 4 * Long.BYTES + LogFloor.BYTES;
 
-    byte[] encode() {
-        ByteBuffer bytes = ByteBuffer.allocate(BYTES)
-                .put(VERSION)
-                .put((byte) ((dials ? DIALS : 0) | (isLearner ? LEARNER : 0) | (hasRecentReport ? RECENT_REPORT : 0)))
-                .putLong(directoryId)
-                .putLong(processId)
-                .putLong(lastIndex)
-                .putLong(lastTerm);
-        return receiversFloor.writeTo(bytes).array();
+    enum Flag {
+        /** The sender has dialed a URL of the receiver for this stream. */
+        DIALS(1),
+        /** The sender has no vote. */
+        LEARNER(2),
+        /** A process of the receiver's member has reported its floor a moment ago. */
+        RECENT_REPORT(4),
+        /** The sender knows that it was rolled back, and is a {@link RestrictedFollower}. */
+        RESTRICTED(8),
+        /** The greeting has a history, and the sender takes a {@link PeerReport}. */
+        COMPARES(16);
+
+        private final int bit;
+
+        Flag(int bit) {
+            this.bit = bit;
+        }
     }
 
-    /** Returns null if the sender has sent no greeting of this version. A later release may append fields. */
+    boolean has(Flag flag) {
+        return flags.contains(flag);
+    }
+
+    long directoryId() {
+        return claim.directoryId();
+    }
+
+    long processId() {
+        return claim.processId();
+    }
+
+    byte[] encode() {
+        ByteBuffer bytes = ByteBuffer.allocate(
+                        FIXED_BYTES + Long.BYTES + claim.history().bytes())
+                .put(VERSION)
+                .put((byte) flags.stream().mapToInt(flag -> flag.bit).sum())
+                .putLong(claim.directoryId())
+                .putLong(claim.processId())
+                .putLong(lastIndex)
+                .putLong(lastTerm);
+        receiversFloor.writeTo(bytes).putLong(claim.objectsTo());
+        return claim.history().writeTo(bytes).array();
+    }
+
+    /** Returns null if the sender has sent no complete greeting of this version. A later release may append fields. */
     static @Nullable Greeting decode(byte[] bytes) {
-        if (bytes.length < BYTES || bytes[0] != VERSION) {
+        if (bytes.length < FIXED_BYTES || bytes[0] != VERSION) {
             return null;
         }
-        ByteBuffer fields = ByteBuffer.wrap(bytes, 1, BYTES - 1);
-        byte flags = fields.get();
-        return new Greeting(
-                (flags & DIALS) != 0,
-                (flags & LEARNER) != 0,
-                (flags & RECENT_REPORT) != 0,
-                fields.getLong(),
-                fields.getLong(),
-                fields.getLong(),
-                fields.getLong(),
-                LogFloor.read(fields));
+        ByteBuffer in = ByteBuffer.wrap(bytes).position(2);
+        Set<Flag> flags = EnumSet.allOf(Flag.class);
+        flags.removeIf(flag -> (bytes[1] & flag.bit) == 0);
+        long directoryId = in.getLong();
+        long processId = in.getLong();
+        long lastIndex = in.getLong();
+        long lastTerm = in.getLong();
+        LogFloor floor = LogFloor.read(in);
+        try {
+            Claim claim = flags.contains(Flag.COMPARES)
+                    ? new Claim(directoryId, processId, in.getLong(), HistorySummary.read(in))
+                    : new Claim(directoryId, processId, 0, HistorySummary.EMPTY);
+            return new Greeting(flags, claim, lastIndex, lastTerm, floor);
+        } catch (BufferUnderflowException e) {
+            return null;
+        }
     }
 }

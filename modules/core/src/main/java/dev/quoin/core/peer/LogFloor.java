@@ -22,7 +22,12 @@ record LogFloor(long directoryId, long index, long term) {
 
     /** Returns true if a log of this floor's data directory has lost the entry. */
     boolean refuses(long logDirectoryId, long lastIndex, long lastTerm) {
-        return logDirectoryId == directoryId && (lastIndex < index || lastTerm < term);
+        return logDirectoryId == directoryId && isAbove(lastIndex, lastTerm);
+    }
+
+    /** Returns true if a log with this end cannot hold the entry. */
+    boolean isAbove(long lastIndex, long lastTerm) {
+        return lastIndex < index || lastTerm < term;
     }
 
     /** Returns the higher of two floors, or the new one if it belongs to another data directory. */

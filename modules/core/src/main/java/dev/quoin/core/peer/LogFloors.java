@@ -58,12 +58,21 @@ final class LogFloors {
         rows.remove(ownId);
     }
 
-    /** Writes the floors if they have changed. Blocks. */
-    void save() {
+    /** Returns the floor with the highest index, whichever member has reported it. */
+    LogFloor highest() {
+        return sorted().stream()
+                .map(Row::floor)
+                .max(Comparator.comparingLong(LogFloor::index))
+                .orElse(LogFloor.NONE);
+    }
+
+    /** Writes the floors if they have changed, and returns false if that failed. Blocks. */
+    boolean save() {
         List<Row> current = sorted();
         if (!current.equals(saved) && file.write(current)) {
             setSaved(current);
         }
+        return current.equals(saved);
     }
 
     private List<Row> sorted() {

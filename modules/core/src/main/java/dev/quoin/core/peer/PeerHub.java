@@ -124,9 +124,14 @@ public final class PeerHub implements PeerTransport {
         return directoryIdGuard.has(memberId, directoryId);
     }
 
-    private boolean isBehind() {
+    private boolean talksTo(long memberId) {
         RollbackGuard guard = rollbacks;
-        return guard != null && guard.isBehind();
+        return guard == null || guard.talksTo(memberId);
+    }
+
+    private boolean listensTo(long memberId) {
+        RollbackGuard guard = rollbacks;
+        return guard == null || guard.listensTo(memberId);
     }
 
     /** Sets the task to run when a peer reports that this member was removed from the cluster. */
@@ -163,6 +168,9 @@ public final class PeerHub implements PeerTransport {
 
     @Override
     public boolean send(long memberId, Lane lane, List<byte[]> message) {
+        if (!talksTo(memberId)) {
+            return false;
+        }
         if (early.includes(memberId)) {
             return transport.send(memberId, lane, LegacyMembers.toSend(message));
         }
@@ -189,7 +197,7 @@ public final class PeerHub implements PeerTransport {
     public boolean send(long memberId, Lane lane, PeerLanguage language, List<byte[]> message) {
         return language == PeerLanguage.OWN
                 ? send(memberId, lane, message)
-                : transport.send(memberId, lane, language, message);
+                : talksTo(memberId) && transport.send(memberId, lane, language, message);
     }
 
     @Override
@@ -310,12 +318,10 @@ public final class PeerHub implements PeerTransport {
         @Override
         public void received(long from, byte[] message) {
             RollbackGuard guard = rollbacks;
-            if (guard != null && guard.isBehind()) {
+            if (guard != null && (guard.takes(from, message) || !guard.listensTo(from))) {
                 return;
             }
-            if (guard != null && LogFloor.isReport(message)) {
-                guard.reported(from, message);
-            } else if (LegacyMembers.isEarly(from, message)) {
+            if (LegacyMembers.isEarly(from, message)) {
                 if (directoryIdGuard.admitsWithoutDirectoryId(from)) {
                     engine.received(from, early.received(from, message));
                 }
@@ -328,7 +334,7 @@ public final class PeerHub implements PeerTransport {
         public void received(long from, PeerLanguage language, byte[] message) {
             if (language == PeerLanguage.OWN) {
                 received(from, message);
-            } else if (!isBehind() && directoryIdGuard.admitsUnmarked(from)) {
+            } else if (listensTo(from) && directoryIdGuard.admitsUnmarked(from)) {
                 engine.received(from, language, message);
             }
         }
@@ -360,6 +366,7 @@ public final class PeerHub implements PeerTransport {
 
         @Override
         public SnapshotReceiver snapshot(long from, byte[] message) throws IOException {
+            requireHeard(from);
             byte[] engines = admitted(from, message);
             if (engines == null) {
                 throw new IOException(
@@ -373,10 +380,18 @@ public final class PeerHub implements PeerTransport {
             if (language == PeerLanguage.OWN) {
                 return snapshot(from, message);
             }
+            requireHeard(from);
             if (!directoryIdGuard.admitsUnmarked(from)) {
                 throw new IOException("rejecting snapshot from member " + Long.toHexString(from) + ": another history");
             }
             return engine.snapshot(from, language, message);
+        }
+
+        private void requireHeard(long from) throws IOException {
+            if (!listensTo(from)) {
+                throw new IOException("rejecting snapshot from member " + Long.toHexString(from)
+                        + ": one of the two members was rolled back or has another history");
+            }
         }
 
         @Override

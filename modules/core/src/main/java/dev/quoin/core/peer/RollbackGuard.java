@@ -7,278 +7,410 @@ import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.PeerHandler.Handshake;
-import dev.quoin.api.peer.PeerLanguage;
 import dev.quoin.core.cluster.MemberInfo;
+import dev.quoin.core.cluster.StoredMembership;
+import dev.quoin.core.history.AppliedHistory;
 import dev.quoin.core.peer.FloorFile.Row;
+import dev.quoin.core.peer.Greeting.Flag;
+import dev.quoin.core.peer.HistoryComparison.Context;
+import dev.quoin.core.peer.HistoryComparison.Relation;
+import dev.quoin.core.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps copied and rolled-back data directories out of the cluster. Such a directory has the right ID, but has
- * forgotten entries and votes. docs/internals/copies.md has the safety argument. The invariants are:
+ * Judges this member's own data directory by the greetings and reports of its peers. The directory may be a copy, may
+ * be rolled back, may have diverged, or may replace a lost one. docs/internals/copies.md has the rules and the safety
+ * argument. The invariants are:
  *
  * <ul>
  *   <li>A floor is at most what its member has synced, so the floor never refuses a directory that kept its data.
- *   <li>No message stream opens to or from a process whose log ends before its floor.
- *   <li>While this member's streams lead to one process, no other process of that member can open a stream.
- *   <li>Once a process knows that it is behind its floor, it takes no more messages, also after a restart.
+ *   <li>Once a process knows that it is behind its floor, it exchanges consensus messages only as a
+ *       {@link RestrictedFollower}, also after a restart. The only voter has no log to catch up from, and stops.
+ *   <li>A peer with a rival history is no witness. A majority of the voters decides between the two.
  * </ul>
  *
  * <p>The transport's threads check handshakes and record reports. This class's own agent sends reports and writes the
  * file, so a stalled disk delays no other task.
  */
 public final class RollbackGuard implements AutoCloseable {
-    private static final String CAUSE = "is a copy or was rolled back";
     private static final int TICKS_PER_ELECTION = 5;
+    private static final int TICKS_PER_REPORT = 2 * TICKS_PER_ELECTION;
     private static final int RECENT_ELECTIONS = 3;
     private static final int INBOX = 16;
-
-    /** The time in which a peer redials a member's URL. */
-    private static final Duration REDIAL = Duration.ofSeconds(5);
+    private static final long FOUNDER_POLL_NANOS = 2_000_000L;
 
     private final Host host;
     private final MemberInfo self;
-    private final Options options;
+    private final long electionNanos;
     private final ConsensusNode consensus;
     private final PeerHub peers;
     private final DirectoryIdGuard directories;
     private final Runnable advanceLog;
     private final LogFloors floors;
-    private final long processId;
+    private final PeerProcesses processes;
+    private final HistoryComparison histories;
+    private final RestrictedFollower follower;
+    private final FirstElection firstElection;
+    private final FounderGuard founder;
+    private final PeerReports reports;
     private final long commitAtStart;
-    private final boolean wasRefused;
+    private final boolean wasBehindAtStart;
 
-    /** For each member, the process that accepted this member's latest stream, if it sent a greeting. */
-    private final Map<Long, Reached> reached = new ConcurrentHashMap<>();
+    /** For each witness, since when it has been receiving the reports of another process of this member. */
+    private final Map<Long, Long> supplantedSince = new ConcurrentHashMap<>();
 
-    private final Map<Long, Long> reportedAt = new ConcurrentHashMap<>();
-    private final CompletableFuture<Refusal> refusal = new CompletableFuture<>();
-    private volatile boolean behind;
-    private volatile boolean wasDialed;
-    private volatile boolean sawDuplicate;
+    /** The voters whose floors restrict this member. */
+    private final Set<Long> witnesses = ConcurrentHashMap.newKeySet();
+
+    private final CompletableFuture<Void> behind = new CompletableFuture<>();
+    private final CompletableFuture<String> refusal = new CompletableFuture<>();
+    private final CompletableFuture<String> divergence = new CompletableFuture<>();
+    private final AtomicBoolean hasShownHistory = new AtomicBoolean();
+    private volatile boolean mustStop;
 
     private volatile @Nullable Agent agent;
     private LogFloor reported = LogFloor.NONE;
     private long ticks;
-    private @Nullable Long behindSince;
-
-    private record Reached(long processId, boolean wasDialed) {}
 
     /**
      * The settings of a guard.
      *
      * @param file the file for the floors, or null to keep them only in memory
-     * @param repairs true if automatic repair is on
      */
-    public record Options(@Nullable Path file, Duration electionTimeout, boolean repairs) {}
+    public record Options(@Nullable Path file, Duration electionTimeout) {}
 
     /**
-     * The verdict that this member's data directory must not be used.
-     *
-     * @param reason one line for the operator
-     * @param isAtOwnAddress true if a peer has dialed this process at the member's URL, so it is not a second process
-     */
-    public record Refusal(String reason, boolean isAtOwnAddress) {}
-
-    /**
-     * Creates a guard, and reads its file. The engine must support {@link ConsensusNode#logExtent}.
+     * The state that a guard judges.
      *
      * @param advanceLog proposes an entry that changes nothing; must not block
      */
+    public record Subject(MemberInfo self, Store store, AppliedHistory history, Runnable advanceLog) {}
+
+    /** Creates a guard, and reads its file. The engine must support {@link ConsensusNode#logExtent}. */
     public RollbackGuard(
             Host host,
-            MemberInfo self,
+            Subject subject,
             Options options,
             ConsensusNode consensus,
             PeerHub peers,
-            DirectoryIdGuard directories,
-            Runnable advanceLog) {
+            DirectoryIdGuard directories) {
         this.host = host;
-        this.self = self;
-        this.options = options;
+        this.self = subject.self();
+        this.electionNanos = options.electionTimeout().toNanos();
         this.consensus = consensus;
         this.peers = peers;
         this.directories = directories;
-        this.advanceLog = advanceLog;
+        this.advanceLog = subject.advanceLog();
         floors =
                 new LogFloors(new FloorFile(host.disk(), options.file(), self.directoryId()), self.id(), host.meters());
-        processId = host.random("process-id").nextLong();
+        processes = new PeerProcesses(peers, floors, RECENT_ELECTIONS * electionNanos);
+        long processId = host.random("process-id").nextLong() | 1;
+        histories = new HistoryComparison(subject.history(), directories, self.directoryId(), processId);
+        follower = new RestrictedFollower(consensus, self.id(), host.random("rollback"));
+        firstElection = new FirstElection(follower, electionNanos);
+        founder = new FounderGuard(subject.store(), self, !peers.urls().isEmpty(), extent().lastIndex() == 0);
+        reports = new PeerReports(consensus, peers, floors, histories, follower);
         commitAtStart = consensus.status().commitIndex();
-        // A member that lists no other voter extends its log at each start, so its length proves nothing.
-        wasRefused = floors.own() != null && (!listsOtherVoter() || refusesOwnLog(floors.of(self.id())));
-        if (!wasRefused) {
-            floors.dropOwn();
+        Row own = floors.own();
+        wasBehindAtStart = own != null;
+        if (own != null) {
+            fellBehind(own.witness(), own.floor());
         }
-        behind = wasRefused;
     }
 
-    /** Starts to report and save floors. */
-    public void start() {
+    /**
+     * Starts to report and save floors.
+     *
+     * @param mayServe runs once, unless this member has founded its cluster a second time; must not block
+     */
+    public void start(Runnable mayServe) {
         Agent started = host.startAgent("floors", INBOX, () -> {});
         agent = started;
         started.offer(() -> tick(started));
+        if (founder.isFounding() && !mustStop) {
+            long begun = now();
+            started.offer(() -> listen(started, begun, mayServe));
+        } else if (!mustStop) {
+            mayServe.run();
+        }
     }
 
-    /** Runs a task when this member must stop, because its log is behind its floor. The task must not block. */
-    public void whenRefused(Consumer<Refusal> task) {
+    /** Runs a task when this member learns that it is a copy, was rolled back or has lost its disk. Must not block. */
+    public void whenBehind(Runnable task) {
+        behind.thenRun(task);
+    }
+
+    /** Runs a task with a one-line reason when this member must stop, and must not be repaired. Must not block. */
+    public void whenRefused(Consumer<String> task) {
         refusal.thenAccept(task);
     }
 
-    /** Returns true if a peer has refused an earlier process on this data directory. This one must then not serve. */
-    public boolean wasRefused() {
-        return wasRefused;
+    /** Runs a task with a one-line reason when a majority of the voters contradicts this member's history. */
+    public void whenDiverged(Consumer<String> task) {
+        divergence.thenAccept(task);
     }
 
-    /** Returns true if this member must drop all messages. */
-    boolean isBehind() {
-        return behind;
+    /**
+     * Sends this member's history to its peers at the first call, and returns true for that call. A handshake may
+     * precede the replay of the log. A leader that this report contradicts responds to no later read barrier.
+     */
+    public boolean showsHistory() {
+        if (!reports.hasReceivers() || hasShownHistory.getAndSet(true)) {
+            return false;
+        }
+        reports.send(true);
+        return true;
+    }
+
+    /** Returns true if consensus messages may be sent to a member. */
+    boolean talksTo(long member) {
+        return !mustStop && !follower.isWaiting() && !histories.isApart(member);
+    }
+
+    /** Returns true if a consensus message from a member may be delivered. */
+    boolean listensTo(long member) {
+        if (founder.isFounding()) {
+            suspectFormerPeer(member, 0);
+        }
+        return talksTo(member) && !(founder.isJudging() && !listsOtherVoter());
     }
 
     byte[] greeting(long to, boolean dials) {
         LogExtent log = extent();
-        boolean isLearner = !consensus.status().membership().voters().contains(self.id());
-        Long heard = reportedAt.get(to);
-        boolean hasRecentReport = heard != null
-                && host.clock().nanoTime() - heard
-                        < RECENT_ELECTIONS * options.electionTimeout().toNanos();
-        return new Greeting(
-                        dials,
-                        isLearner,
-                        hasRecentReport,
-                        self.directoryId(),
-                        processId,
-                        log.lastIndex(),
-                        log.lastTerm(),
-                        floors.of(to))
-                .encode();
+        Set<Flag> flags = EnumSet.allOf(Flag.class);
+        flags.removeIf(flag -> !switch (flag) {
+            case DIALS -> dials;
+            case LEARNER -> !isVoter();
+            case RECENT_REPORT -> processes.hasRecentReport(to, now());
+            case RESTRICTED -> !follower.isIntact();
+            case COMPARES -> true;
+        });
+        Claim claim = histories.claim(to, histories.summary().brief());
+        return new Greeting(flags, claim, log.lastIndex(), log.lastTerm(), floors.of(to)).encode();
     }
 
     /** Returns the reason to refuse a stream, if there is one. */
     Optional<String> greeted(long from, Handshake handshake, byte[] bytes) {
         Greeting peer = Greeting.decode(bytes);
-        Reached current = reached.get(from);
-        boolean isReached = current != null && peer != null && peer.processId() == current.processId();
-        boolean isDuplicate = handshake == Handshake.INBOUND && current != null && !isReached && isConnected(from);
+        boolean compares = peer != null && peer.has(Flag.COMPARES);
+        boolean isDuplicate = handshake == Handshake.INBOUND && processes.isSecondProcess(from, peer);
+        boolean differs = false;
+        if (!isDuplicate && (peer != null || handshake != Handshake.REFUSED)) {
+            reports.setReceiver(from, compares);
+        }
         if (peer != null && !isDuplicate) {
-            checkOwnLog(from, peer);
+            differs = checkOwnLog(from, handshake, peer) != Relation.COMPATIBLE;
         }
-        if (behind) {
-            return Optional.of("the data directory of member " + hex(self.id()) + " " + CAUSE);
+        // Only a peer that compares histories keeps a restricted copy out.
+        if (mustStop || (!follower.isIntact() && !compares)) {
+            return Optional.of("the data directory of member " + hex(self.id()) + " " + PeerProcesses.CAUSE);
         }
-        LogFloor floor = floors.of(from);
-        if (peer != null && floor.refuses(peer.directoryId(), peer.lastIndex(), peer.lastTerm())) {
-            // Under load, a report can overtake the handshake of the same process, which then simply dials again.
-            return Optional.of((isReached
-                            ? "the handshake of member " + hex(from) + " is older than its last report"
-                            : "the data directory of member " + hex(from) + " " + CAUSE)
-                    + ": " + comparison(peer.lastIndex(), peer.lastTerm(), floor));
+        if (differs) {
+            return Optional.of("members " + hex(self.id()) + " and " + hex(from) + " have applied different entries");
         }
-        if (isDuplicate) {
-            // On a reverse connection, the reached process may be the copy, and must not get ahead of the original.
-            if (current != null && current.wasDialed() && peer != null && peer.directoryId() == floor.directoryId()) {
-                sawDuplicate = true;
-            }
-            return Optional.of("another process of this member is connected");
-        }
-        if (handshake == Handshake.OUTBOUND || handshake == Handshake.REVERSE) {
-            reached.compute(
-                    from,
-                    (_, _) -> peer == null ? null : new Reached(peer.processId(), handshake == Handshake.OUTBOUND));
-        }
-        return Optional.empty();
+        return processes.admit(from, handshake, peer, isDuplicate, now());
     }
 
-    private void checkOwnLog(long from, Greeting peer) {
-        boolean refuses = refusesOwnLog(peer.receiversFloor());
-        // A dial from before the refusal proves nothing, because another process may have taken over the URL since.
-        if (peer.dials() && (refuses || wasRefused)) {
-            wasDialed = true;
+    private Relation checkOwnLog(long from, Handshake handshake, Greeting peer) {
+        LogFloor floor = peer.receiversFloor();
+        LogExtent log = extent();
+        boolean isShort = floor.refuses(self.directoryId(), log.lastIndex(), log.lastTerm());
+        boolean isPeerShort = floors.of(from).refuses(peer.directoryId(), peer.lastIndex(), peer.lastTerm());
+        boolean isWitness = isWitness(from, peer);
+        Context context = new Context(
+                handshake != Handshake.INBOUND && !processes.isSecondProcess(from, peer),
+                peer.has(Flag.RESTRICTED),
+                isPeerShort && isVoter(),
+                isShort && isWitness);
+        Relation relation = histories.compare(from, peer.claim(), context);
+        suspectFormerPeer(from, floor.directoryId());
+        if (!isWitness) {
+            return relation;
         }
-        if (refuses && isWitness(from, peer)) {
-            floors.raise(self.id(), from, peer.receiversFloor());
-            behind = true;
+        if (isOnlyVoter()) {
+            // Each start elects this member and extends its log, which may thus have passed the floor.
+            if (isShort || (floor.directoryId() == self.directoryId() && histories.contradicts(peer.claim()))) {
+                fellBehind(from, floor);
+            }
+        } else if (isShort && relation != Relation.RIVAL) {
+            fellBehind(from, floor);
+            checkForOriginal(from, peer);
+        } else if (relation == Relation.COMPATIBLE && !peer.has(Flag.RESTRICTED)) {
+            firstElection.greeted(from, peer, consensus.status(), now());
         }
+        return relation;
     }
 
     /**
-     * Returns true if a peer's floor may stop this member. A learner that was left out of a planned rollback must not
-     * stop all voters. An unlisted voter may belong to a cluster that was forced from a copy of this member. It counts
-     * only if this member would otherwise serve alone, and no such copy is reporting to that voter.
+     * Returns true if a peer's floor may restrict this member. A learner that was left out of a planned rollback must
+     * not stop all voters. An unlisted voter may belong to a cluster that was forced from a copy of this member. It
+     * counts only if this member would otherwise serve alone, and no such copy is reporting to that voter.
      */
     private boolean isWitness(long from, Greeting peer) {
-        return !peer.isLearner()
+        return !peer.has(Flag.LEARNER)
                 && directories.mayHave(from, peer.directoryId())
                 && (isMember(consensus.status().membership(), from)
-                        || (!listsOtherVoter() && peer.dials() && !peer.hasRecentReport()));
+                        || (!listsOtherVoter() && peer.has(Flag.DIALS) && !peer.has(Flag.RECENT_REPORT)));
     }
 
-    private boolean listsOtherVoter() {
-        return consensus.status().membership().voters().stream().anyMatch(id -> id != self.id());
+    private void fellBehind(long witness, LogFloor floor) {
+        // The agent drops this member's floor under the same lock, so a restricted member always has one to save.
+        synchronized (follower) {
+            witnesses.add(witness);
+            floors.raise(self.id(), witness, floor);
+            if (!follower.lost(floor) || isOnlyVoter()) {
+                mustStop = true;
+            }
+        }
+        behind.complete(null);
     }
 
-    private boolean refusesOwnLog(LogFloor floor) {
-        LogExtent log = extent();
-        return floor.refuses(self.directoryId(), log.lastIndex(), log.lastTerm());
-    }
-
-    private boolean isConnected(long member) {
-        return peers.language(member) == PeerLanguage.OWN && peers.activeNanos(member) >= 0;
-    }
-
-    void reported(long from, byte[] report) {
-        LogFloor floor = LogFloor.ofReport(report, directories.known(from));
-        if (floor != null) {
-            floors.raise(from, self.id(), floor);
-            reportedAt.put(from, host.clock().nanoTime());
+    /** Stops a copy whose original keeps reporting. The reports of a process that was just rolled back expire. */
+    private void checkForOriginal(long witness, Greeting peer) {
+        long now = now();
+        if (!peer.has(Flag.RECENT_REPORT)) {
+            supplantedSince.remove(witness);
+        } else if (now - supplantedSince.computeIfAbsent(witness, _ -> now) > (RECENT_ELECTIONS + 1) * electionNanos) {
+            mustStop = true;
         }
     }
 
+    private void suspectFormerPeer(long from, long directoryId) {
+        Agent own = agent;
+        if (!listsOtherVoter() && founder.heard(from, !peers.urls(from).isEmpty(), directoryId, now()) && own != null) {
+            own.offer(this::judgeFounder);
+        }
+    }
+
+    /** Handles a message that is one of this guard's reports, and returns false for any other. */
+    boolean takes(long from, byte[] message) {
+        if (LogFloor.isReport(message)) {
+            LogFloor floor = LogFloor.ofReport(message, directories.known(from));
+            if (floor != null && !mustStop && !histories.isApart(from)) {
+                floors.raise(from, self.id(), floor);
+                processes.reportedFloor(from, now());
+            }
+            return true;
+        }
+        if (!PeerReport.isReport(message)) {
+            return false;
+        }
+        PeerReport report = PeerReport.decode(message);
+        if (report != null
+                && !mustStop
+                && directories.mayHave(from, report.claim().directoryId())) {
+            reports.received(
+                    from, report, processes.wasDialed(from, report.claim().processId()));
+        }
+        return true;
+    }
+
     void forget(long member) {
-        reached.remove(member);
-        reportedAt.remove(member);
+        processes.forget(member);
+        histories.forget(member);
+        reports.setReceiver(member, false);
+        supplantedSince.remove(member);
+    }
+
+    private void listen(Agent own, long begun, Runnable mayServe) {
+        judgeFounder();
+        if (!mustStop && founder.hasListened(now() - begun)) {
+            mayServe.run();
+        } else if (!mustStop) {
+            own.schedule(FOUNDER_POLL_NANOS, () -> listen(own, begun, mayServe));
+        }
+    }
+
+    private void judgeFounder() {
+        long former = founder.verdict(consensus.status(), listsOtherVoter(), now());
+        if (former != 0) {
+            fellBehind(former, new LogFloor(0, 1, 1));
+            refuse();
+        }
     }
 
     private void tick(Agent own) {
         ConsensusStatus status = consensus.status();
         Membership members = status.membership();
+        firstElection.update(status, now());
+        judgeFounder();
         // A forced cluster begins with entries that remove the other members. Its log is no evidence for them.
         boolean hasReplayed = status.appliedIndex() >= commitAtStart;
         if (hasReplayed) {
             floors.retain(id -> isMember(members, id));
-            if (behind) {
-                decide();
-            } else {
-                report(members);
+            judge(members);
+            ticks++;
+            if (!mustStop) {
+                reports.send(ticks % TICKS_PER_REPORT == 0);
+            }
+            if (follower.isIntact()) {
+                reportFloor(members);
             }
         }
         boolean isAlone =
                 hasReplayed && members.voters().size() + members.learners().size() == 1;
-        long election = options.electionTimeout().toNanos();
-        own.schedule(isAlone ? election : election / TICKS_PER_ELECTION, () -> tick(own));
+        own.schedule(isAlone ? electionNanos : electionNanos / TICKS_PER_ELECTION, () -> tick(own));
+    }
+
+    private void judge(Membership members) {
+        List<Long> against = histories.contradictingMajority(members.voters());
+        Row own = floors.own();
+        if (!against.isEmpty()) {
+            divergence.complete("a majority of the voters, " + StoredMembership.format(against)
+                    + ", has applied other entries, as after a rollback of their data directories");
+        } else if (own == null) {
+            return;
+        } else if (!wasBehindAtStart && isOnlyVoter() && directories.isRemoved(own.witness())) {
+            // This process has forced a new cluster, and met the witness before it applied the removals.
+            mustStop = false;
+            liftIf(() -> true);
+        } else if (mustStop || isOnlyVoter()) {
+            refuse();
+        } else if (floors.save()) {
+            follower.resumeIfSafe(reports.ownLog());
+            // A witness that greets before it has replayed its log reveals its history only afterwards.
+            liftIf(() -> follower.hasCaughtUp(extent())
+                    || (follower.isWaiting() && witnesses.stream().allMatch(histories::isRival)));
+        }
+    }
+
+    private void liftIf(BooleanSupplier condition) {
+        synchronized (follower) {
+            if (condition.getAsBoolean()) {
+                follower.lift();
+                floors.dropOwn();
+                witnesses.clear();
+            }
+        }
+        floors.save();
     }
 
     /** Reports each change at once. A message may be lost, so the report is also repeated. */
-    private void report(Membership members) {
+    private void reportFloor(Membership members) {
         LogExtent log = extent();
         LogFloor floor = new LogFloor(self.directoryId(), log.durableIndex(), log.durableTerm());
-        boolean isDue = ++ticks % TICKS_PER_ELECTION == 0;
+        boolean isDue = ticks % TICKS_PER_ELECTION == 0;
         if (floor.index() > 0 && (isDue || !floor.equals(reported))) {
             reported = floor;
             byte[] report = floor.report();
-            reached.keySet().stream()
+            processes.reachedMembers().stream()
                     .filter(id -> isMember(members, id))
-                    .sorted()
                     .forEach(id -> peers.sendReport(id, report));
         }
-        if (sawDuplicate) {
+        if (processes.takeDuplicate()) {
             // One more entry leaves a second process behind the floor for good, even in an idle cluster.
-            sawDuplicate = false;
             advanceLog.run();
         }
         if (isDue) {
@@ -286,39 +418,48 @@ public final class RollbackGuard implements AutoCloseable {
         }
     }
 
-    /** Saves the verdict and reports it. Before a repair, it waits for proof that peers dial this process. */
-    private void decide() {
-        Row own = floors.own();
-        if (own == null || (!wasRefused && directories.isRemoved(own.witness()))) {
-            // This process has forced a new cluster, and met the witness before it applied the removals.
-            floors.dropOwn();
-            behind = false;
-            return;
-        }
+    /** Saves the verdict, and then reports it. */
+    private void refuse() {
+        mustStop = true;
         floors.save();
-        long now = host.clock().nanoTime();
-        behindSince = behindSince == null ? now : behindSince;
-        boolean mayBeRepaired = options.repairs() && listsOtherVoter();
-        if (!mayBeRepaired || wasDialed || now - behindSince >= REDIAL.toNanos()) {
-            refusal.complete(new Refusal(reason(own), wasDialed));
+        Row own = floors.own();
+        if (own != null) {
+            refusal.complete(reason(own));
         }
     }
 
     private String reason(Row own) {
-        return "the data directory of member " + hex(self.id()) + " " + CAUSE + ": it has lost entry "
-                + own.floor().index()
-                + " of term " + own.floor().term() + ", which it reported to member " + hex(own.witness())
-                + " as durable and committed. Do not start a copy. After a rollback, follow \"Replace a lost disk\" in"
-                + " docs/recovery.md, or \"Recover from quorum loss\" if the other voters have no quorum";
+        if (own.floor().directoryId() != self.directoryId()) {
+            return "member " + hex(self.id()) + " has already been bootstrapped, with another data directory, and has"
+                    + " founded an empty cluster although member " + hex(own.witness()) + " still knows it: follow"
+                    + " \"Replace a lost disk\" in docs/recovery.md. To keep this new cluster instead, stop the former"
+                    + " members and delete member/floors in the data directory";
+        }
+        return "the data directory of member " + hex(self.id()) + " " + PeerProcesses.CAUSE + ": it has lost entry "
+                + own.floor().index() + " of term " + own.floor().term() + ", which it reported to member "
+                + hex(own.witness()) + " as durable and committed. Do not start a copy. After a rollback, follow"
+                + " \"Replace a lost disk\" in docs/recovery.md";
     }
 
-    private static String comparison(long lastIndex, long lastTerm, LogFloor floor) {
-        return "its log ends at index " + lastIndex + " of term " + lastTerm + ", but it has reported index "
-                + floor.index() + " of term " + floor.term() + " as durable and committed";
+    private boolean listsOtherVoter() {
+        Set<Long> voters = consensus.status().membership().voters();
+        return voters.size() > (voters.contains(self.id()) ? 1 : 0);
+    }
+
+    private boolean isVoter() {
+        return consensus.status().membership().voters().contains(self.id());
+    }
+
+    private boolean isOnlyVoter() {
+        return consensus.status().membership().voters().equals(Set.of(self.id()));
     }
 
     private LogExtent extent() {
         return consensus.logExtent().orElseThrow();
+    }
+
+    private long now() {
+        return host.clock().nanoTime();
     }
 
     private static boolean isMember(Membership members, long id) {

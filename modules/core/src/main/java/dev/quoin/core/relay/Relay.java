@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -101,10 +102,13 @@ public final class Relay {
      * Starts to serve the calls that other members relay.
      *
      * @param shown receives the revision of each relayed response before the client does; must not block
+     * @param isUnchecked true while this member must not serve its own data
      */
-    public void start(ApiHandler api, LongConsumer shown) {
+    public void start(ApiHandler api, LongConsumer shown, BooleanSupplier isUnchecked) {
         this.shown = shown;
-        peers.respond(RelayRequest.RPC, new RelayServer(context, peers, api, reads, heap, this::isUnfit));
+        peers.respond(
+                RelayRequest.RPC,
+                new RelayServer(context, peers, api, reads, heap, () -> isUnfit() || isUnchecked.getAsBoolean()));
     }
 
     private boolean isUnfit() {

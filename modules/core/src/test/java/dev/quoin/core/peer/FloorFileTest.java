@@ -2,9 +2,11 @@ package dev.quoin.core.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.host.DiskFile;
 import dev.quoin.core.peer.FloorFile.Row;
 import dev.quoin.testkit.host.SimDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,6 +44,21 @@ class FloorFileTest {
         assertThat(HexFormat.of().formatHex(disk.content(PATH)))
                 .hasSize(128)
                 .startsWith("01" + "%016x".repeat(6).formatted(0x11, 2, 1, 0x22, 100, 3) + "00".repeat(11));
+    }
+
+    @Test
+    void readsRowOfRelease60597e31() throws IOException {
+        try (DiskFile file = disk.open(PATH)) {
+            file.write(
+                    ByteBuffer.wrap(HexFormat.of()
+                            .parseHex("0108e963e3ee1e5dfac73755c998915269090d47ca36a9587910e8d02e5299e0f9"
+                                    + "0000000000000056000000000000000200000000000000000000007bb32279")),
+                    0);
+        }
+
+        assertThat(new FloorFile(disk, PATH, 0x08e963e3ee1e5dfaL).read())
+                .containsExactly(
+                        new Row(0xc73755c998915269L, 0x090d47ca36a95879L, new LogFloor(0x10e8d02e5299e0f9L, 0x56, 2)));
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.quoin.core.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,16 +38,5 @@ class LogFloorTest {
         assertThat(HexFormat.of().formatHex(large.report())).isEqualTo("02" + "05060708" + "8091a2b3c4d5" + "f1f2f3f4");
         assertThat(LogFloor.isReport(large.report())).isTrue();
         assertThat(LogFloor.ofReport(large.report(), DIRECTORY)).isEqualTo(large);
-    }
-
-    @Test
-    void greetingMayGrowButNotShrink() {
-        Greeting greeting = new Greeting(true, false, true, 1, 2, 3, 4, FLOOR);
-        byte[] bytes = greeting.encode();
-
-        assertThat(Greeting.decode(Arrays.copyOf(bytes, bytes.length + 8))).isEqualTo(greeting);
-        for (int length = 0; length < bytes.length; length++) {
-            assertThat(Greeting.decode(Arrays.copyOf(bytes, length))).isNull();
-        }
     }
 }

@@ -14,6 +14,7 @@ import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmType;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class Checks {
     private final LinearizableReads reads;
     private final MemberRole role;
     private final MemberHealth health;
+    private final BooleanSupplier isUnchecked;
 
     /** A health check. Its result is null on success, or else a one-line reason. */
     @FunctionalInterface
@@ -32,7 +34,14 @@ final class Checks {
         void check(Executor loop, Consumer<@Nullable String> reply);
     }
 
-    Checks(Store store, ConsensusNode consensus, LinearizableReads reads, MemberRole role, MemberHealth health) {
+    Checks(
+            Store store,
+            ConsensusNode consensus,
+            LinearizableReads reads,
+            MemberRole role,
+            MemberHealth health,
+            BooleanSupplier isUnchecked) {
+        this.isUnchecked = isUnchecked;
         this.health = health;
         this.role = role;
         this.store = store;
@@ -59,6 +68,10 @@ final class Checks {
     void linearizableRead(Executor loop, Consumer<@Nullable String> reply) {
         if (health.isStopping()) {
             reply.accept(State.STOPPING.error());
+            return;
+        }
+        if (isUnchecked.getAsBoolean()) {
+            reply.accept("the initial corruption check has not ended");
             return;
         }
         String trouble = role.isAside() ? VolumeStatus.FULL : consensus.trouble();

@@ -15,6 +15,7 @@ import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +36,12 @@ public final class HealthPages implements Pages {
             LinearizableReads reads,
             MemberRole role,
             MemberHealth health,
+            BooleanSupplier isUnchecked,
             String apiVersion,
             Meters meters) {
         this.store = store;
         this.apiVersion = apiVersion;
-        checks = new Checks(store, consensus, reads, role, health);
+        checks = new Checks(store, consensus, reads, role, health, isUnchecked);
         pages.put("/health", new HealthPage(checks, meters));
         new CheckList("livez", meters)
                 .add("serializable_read", checks::serializableRead)

@@ -3,7 +3,6 @@ package dev.quoin.node.start;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.control.admission.Verdict;
-import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.node.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -38,19 +37,5 @@ public final class DataVerdicts {
                     Long.toHexString(node.memberId()) + " found data inconsistency with peers: " + reason);
         }
         repair.diverged(reason);
-    }
-
-    /**
-     * Makes the next start repair a member that {@link Node#whenRefused} has reported. A process at another address is
-     * a copy, and its repair would remove the original.
-     *
-     * @param repair the state of automatic repair, or null if it is off
-     * @throws ConfigException if the member must exit instead
-     */
-    public static void requireRepair(RollbackGuard.Refusal refusal, @Nullable RepairState repair) {
-        if (repair == null || !refusal.isAtOwnAddress()) {
-            throw new ConfigException(refusal.reason());
-        }
-        repair.rolledBack(refusal.reason());
     }
 }

@@ -23,7 +23,6 @@ public final class RepairState {
     private @Nullable String unusable;
 
     private boolean removed;
-    private boolean rolledBack;
 
     public RepairState(RepairFiles files, boolean forceNew) {
         this.files = files;
@@ -45,12 +44,6 @@ public final class RepairState {
     void diverged(String reason) {
         unusable = reason;
         mark(reason);
-    }
-
-    /** Makes the next start in this process repair this member. Another process must prove its address again. */
-    void rolledBack(String reason) {
-        rolledBack = true;
-        unusable = reason;
     }
 
     /** Makes the next start ask whether a repair or an operator has removed this member. */
@@ -90,11 +83,7 @@ public final class RepairState {
      */
     public Applicant applicant(StartOptions options, @Nullable MemberIdentity former) {
         String reason = Objects.requireNonNull(unusable);
-        if (rolledBack) {
-            LOG.atError()
-                    .addKeyValue("reason", reason)
-                    .log("this member was rolled back; asking the cluster for a repair");
-        } else if (!removed) {
+        if (!removed) {
             LOG.atError()
                     .addKeyValue("reason", reason)
                     .log("this member's data is damaged; asking the cluster for a repair. To use the data as it"
@@ -112,6 +101,5 @@ public final class RepairState {
                 .log("moved this member's old files aside; delete them when you no longer need them");
         unusable = null;
         removed = false;
-        rolledBack = false;
     }
 }

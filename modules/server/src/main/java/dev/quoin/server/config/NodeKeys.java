@@ -246,9 +246,9 @@ public final class NodeKeys {
                 .key(
                         "corrupt-check-time",
                         ConfigType.DURATION,
-                        "0s",
+                        "5m",
                         "Interval at which the leader compares the members' hashes at its own revision; 0 for"
-                                + " never. With --auto-repair, the default is 5m.")
+                                + " never.")
                 .key(
                         "feature-gates",
                         ConfigType.TEXT,

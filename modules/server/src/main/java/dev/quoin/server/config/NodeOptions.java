@@ -40,8 +40,6 @@ public record NodeOptions(
         ListenUrls urls,
         Chosen plugins) {
     private static final int MAX_HASHING = 8;
-    /** The default of {@code --corrupt-check-time} with automatic repair, which can only repair what is detected. */
-    private static final Duration CHECK_TIME_WITH_REPAIR = Duration.ofMinutes(5);
 
     /**
      * The member's name and directories.
@@ -179,7 +177,7 @@ public record NodeOptions(
                         values.number("snapshot-count"),
                         values.number("store-sync-bytes"),
                         values.flag("unsafe-no-fsync")),
-                corruption(values, features),
+                corruption(values),
                 CompactionKeys.read(values),
                 auth(values),
                 NodeLimits.read(values),
@@ -238,15 +236,13 @@ public record NodeOptions(
                 plugins);
     }
 
-    private static CorruptionOptions corruption(ConfigValues values, ClusterFeatures features) {
+    private static CorruptionOptions corruption(ConfigValues values) {
         Duration atCompactions = values.duration("compact-hash-check-time");
         if (atCompactions.isZero() || atCompactions.isNegative()) {
             throw new ConfigException(
                     "--compact-hash-check-time must be >0 (set to " + atCompactions.toSeconds() + "s)");
         }
-        Duration atPresent = features.repairs() && !values.isGiven("corrupt-check-time")
-                ? CHECK_TIME_WITH_REPAIR
-                : values.duration("corrupt-check-time");
+        Duration atPresent = values.duration("corrupt-check-time");
         FeatureGates gates = FeatureGates.parse(values.text("feature-gates"));
         return new CorruptionOptions(
                 gates.isOn(FeatureGates.COMPACT_HASH_CHECK) ? atCompactions : Duration.ZERO,

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -123,11 +124,13 @@ public final class EmbeddedNode implements AutoCloseable {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
         assembly.whenReady(() -> ready.complete(true));
         assembly.whenDirectoryIdMismatch(ready::completeExceptionally);
-        assembly.node().whenRefused(refusal -> {
-            if (!ready.completeExceptionally(new ConfigException(refusal.reason()))) {
-                assembly.fail(refusal.reason());
+        Consumer<String> stop = reason -> {
+            if (!ready.completeExceptionally(new ConfigException(reason))) {
+                assembly.fail(reason);
             }
-        });
+        };
+        assembly.node().whenRefused(refusal -> stop.accept(refusal.reason()));
+        assembly.node().whenDiverged(stop);
         assembly.whenRemoved(() -> ready.completeExceptionally(
                 new ConfigException("the member has been permanently removed from the cluster")));
         try {

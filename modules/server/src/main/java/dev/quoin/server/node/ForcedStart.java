@@ -112,7 +112,7 @@ final class ForcedStart {
         node.whenReady(() -> found.complete(null));
         node.whenRemoved(() -> found.complete(null));
         // A refused member hears no leader, but its cluster may be running, and a forced one would evict it.
-        node.node().whenRefused(_ -> {
+        node.node().whenBehind(() -> {
             LOG.atWarn()
                     .addKeyValue("file", marker)
                     .log("--force-new-cluster has no effect, because it was already used at the last start and a peer"

@@ -521,7 +521,12 @@ final class NodeAssembly implements AutoCloseable {
      * process.
      */
     void abort() {
-        transports.forEach(serving -> serving.transport().close());
+        dropClients();
         opened.close();
+    }
+
+    /** Closes the client connections without a grace period, in which a diverged member would still serve reads. */
+    void dropClients() {
+        transports.forEach(serving -> serving.transport().close());
     }
 }

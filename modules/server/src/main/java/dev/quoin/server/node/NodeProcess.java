@@ -5,7 +5,6 @@ import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.TransportException;
-import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.node.start.DataVerdicts;
 import dev.quoin.node.start.NotStartedException;
 import dev.quoin.node.start.RepairState;
@@ -170,11 +169,11 @@ public final class NodeProcess {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();
-        CompletableFuture<RollbackGuard.Refusal> refused = new CompletableFuture<>();
+        CompletableFuture<String> refused = new CompletableFuture<>();
         node.whenReady(() -> ready.complete(null));
         node.whenRemoved(() -> removed.complete(null));
         node.node().whenDiverged(diverged::complete);
-        node.node().whenRefused(refused::complete);
+        node.node().whenRefused(refusal -> refused.complete(refusal.reason()));
         node.whenDirectoryIdMismatch(removed::completeExceptionally);
         // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
         awaitAny(ready, removed, diverged, refused, signal.received());
@@ -194,9 +193,11 @@ public final class NodeProcess {
                     new CompletableFuture<Void>().completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
             awaitAny(removed, diverged, refused, passed);
         }
+        if (refused.isDone() || diverged.isDone()) {
+            node.dropClients();
+        }
         if (refused.isDone()) {
-            DataVerdicts.requireRepair(refused.join(), repair);
-            return Ending.REPAIR;
+            throw new ConfigException(refused.join());
         }
         if (diverged.isDone()) {
             DataVerdicts.requireRepair(node.node(), diverged.join(), repair);

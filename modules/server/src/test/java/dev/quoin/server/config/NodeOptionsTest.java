@@ -217,12 +217,11 @@ class NodeOptionsTest {
     }
 
     @Test
-    void automaticRepairComparesHashesByDefault() {
+    void comparesHashesByDefault() {
         assertThat(options("").features()).isEqualTo(new ClusterFeatures(0, 100, false));
-        assertThat(options("").corruption().atPresent()).isZero();
+        assertThat(options("").corruption().atPresent()).hasMinutes(5);
         NodeOptions options = options("--auto-repair --leader-priority=5 --read-replica");
         assertThat(options.features()).isEqualTo(new ClusterFeatures(3, 5, true));
-        assertThat(options.corruption().atPresent()).hasMinutes(5);
         assertThat(options("--auto-repair --corrupt-check-time=0s").corruption().atPresent())
                 .isZero();
     }

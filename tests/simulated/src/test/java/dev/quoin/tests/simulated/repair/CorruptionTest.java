@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.backend.mapdb.MapdbBackendProvider;
 import dev.quoin.backend.rocksdb.RocksdbBackendProvider;
+import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.method.EtcdMethods;
@@ -38,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Corrupts a row in the store of a stopped member. Checks that the corruption is detected at the next compaction, and
- * that the alarm identifies the corrupt member.
+ * that only the corrupt member stops.
  */
 class CorruptionTest {
     private static final Duration CHECKED = Duration.ofMinutes(3);
@@ -48,8 +50,8 @@ class CorruptionTest {
     private Path folder;
 
     @Test
-    void alarmNamesCorruptMemberAndBlocksWrites() throws Exception {
-        try (SimulatedCluster cluster = SimulatedCluster.startOn(new MapdbBackendProvider(), folder)) {
+    void corruptMemberStopsAndATieBlocksWrites() throws Exception {
+        try (SimulatedCluster cluster = start(new MapdbBackendProvider())) {
             Machine asked = cluster.machines.get(0);
             for (int i = 0; i < 20; i++) {
                 assertThat(asked.call(EtcdMethods.KV_PUT, put("key" + i, "value"))
@@ -66,25 +68,27 @@ class CorruptionTest {
             alter(altered, "key3");
             altered.restart();
             altered.awaitReady();
-            cluster.run(CHECKED);
-            // The corruption is not detected yet: there has been no new compaction, and the members already compared
-            // the hashes of the earlier ones.
-            assertThat(alarms(asked)).isEmpty();
-
             compact(asked, 15);
             cluster.run(CHECKED);
-            List<AlarmMember> alarms = alarms(asked);
-            assertThat(alarms).singleElement().satisfies(alarm -> {
-                assertThat(alarm.getAlarm()).isEqualTo(AlarmType.CORRUPT);
-                assertThat(alarm.getMemberID()).isEqualTo(altered.id());
-            });
-            for (int i = 0; i < cluster.machines.size(); i++) {
-                assertRefusesWrites(cluster.machines.get(i));
-            }
+            assertStopped(altered);
+            assertThat(asked.call(EtcdMethods.KV_PUT, put("still", "")).isOk()).isTrue();
+
+            // The two remaining members then differ, and neither has a majority.
+            Machine second = cluster.machines.get(1);
+            second.stop();
+            alter(second, "key4");
+            second.restart();
+            second.awaitReady();
+            compact(asked, 17);
+            cluster.run(CHECKED);
+            assertThat(alarms(asked))
+                    .extracting(AlarmMember::getAlarm, AlarmMember::getMemberID)
+                    .containsExactly(tuple(AlarmType.CORRUPT, 0L));
+            assertRefusesWrites(asked);
+            assertRefusesWrites(second);
             AlarmRequest disarm = AlarmRequest.newBuilder()
                     .setAction(AlarmAction.DEACTIVATE)
                     .setAlarm(AlarmType.CORRUPT)
-                    .setMemberID(altered.id())
                     .build();
             assertThat(asked.call(EtcdMethods.MAINTENANCE_ALARM, disarm).isOk()).isTrue();
             assertThat(asked.call(EtcdMethods.KV_PUT, put("again", "")).isOk()).isTrue();
@@ -94,7 +98,7 @@ class CorruptionTest {
     @Test
     @Tag("full")
     void largeStoreIsNotHashedAtCompactionAndStillChecked() throws Exception {
-        try (SimulatedCluster cluster = SimulatedCluster.startOn(new RocksdbBackendProvider(), folder)) {
+        try (SimulatedCluster cluster = start(new RocksdbBackendProvider())) {
             Machine asked = cluster.machines.get(0);
             for (int i = 0; i < 40; i++) {
                 assertThat(asked.call(EtcdMethods.KV_PUT, put("key" + i, "value".repeat(200_000)))
@@ -119,10 +123,24 @@ class CorruptionTest {
             altered.awaitReady();
             compact(asked, 15);
             cluster.run(CHECKED);
-            assertThat(alarms(asked))
-                    .extracting(AlarmMember::getAlarm, AlarmMember::getMemberID)
-                    .containsExactly(tuple(AlarmType.CORRUPT, altered.id()));
+            assertStopped(altered);
+            assertThat(alarms(asked)).isEmpty();
         }
+    }
+
+    private SimulatedCluster start(StorageBackendProvider backend) {
+        SimulatedCluster cluster = SimulatedCluster.startOn(backend, folder);
+        cluster.checks = new CorruptionOptions(Duration.ofMinutes(1), Duration.ZERO);
+        cluster.machines.forEach(Machine::stop);
+        cluster.machines.forEach(Machine::restart);
+        cluster.awaitVoters(3);
+        return cluster;
+    }
+
+    private static void assertStopped(Machine member) {
+        assertThat(member.divergence).contains("has diverged");
+        assertThat(member.isRunning()).isFalse();
+        assertThat(member.data.isDiverged()).isTrue();
     }
 
     private static void assertRefusesWrites(Machine member) {

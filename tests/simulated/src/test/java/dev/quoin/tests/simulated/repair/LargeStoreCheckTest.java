@@ -44,7 +44,7 @@ class LargeStoreCheckTest {
     private Machine follower;
 
     @Test
-    void startDoesNotWaitForTheInitialCheck() {
+    void quorumDoesNotWaitForTheInitialCheck() {
         start(ClusterOptions.DEFAULT, NEVER);
         restartWithInitialCheck();
         assertThat(follower.initialVerdict).isInstanceOf(Verdict.Join.class);
@@ -54,6 +54,20 @@ class LargeStoreCheckTest {
         assertThat(follower.metric(SUCCESS)).isPositive();
         assertThat(follower.data.reads.sweeps).isEqualTo(1);
         assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void memberReplicatesButServesNothingDuringTheInitialCheck() {
+        start(ClusterOptions.DEFAULT, NEVER);
+        restartWithInitialCheck();
+        Runnable resume = follower.data.host.suspend("hash"::equals);
+        write();
+        cluster.run(Duration.ofMinutes(1));
+        assertThat(follower.status().appliedIndex()).isEqualTo(leader.status().appliedIndex());
+        assertThat(follower.ready).isFalse();
+
+        resume.run();
+        follower.awaitReady();
     }
 
     @Test
@@ -224,7 +238,7 @@ class LargeStoreCheckTest {
         restartWithInitialCheck(List.of(leader, follower));
         Runnable resume = leader.data.host.suspend("hash"::equals);
         Runnable resumeFollower = follower.data.host.suspend("hash"::equals);
-        assertThat(cluster.leader()).isSameAs(leader);
+        assertThat(cluster.electedLeader()).isSameAs(leader);
         cluster.run(Duration.ofSeconds(20));
         lagging.restart();
         cluster.run(Duration.ofSeconds(10));
@@ -281,7 +295,7 @@ class LargeStoreCheckTest {
     void waitsForTheHashOfASlowVoterThatReplicates() {
         Machine lagging = startWithLaggingMember();
         restartWithInitialCheck(List.of(leader, follower));
-        leader = cluster.leader();
+        leader = cluster.electedLeader();
         cluster.machines.stream()
                 .filter(machine -> machine != leader && machine != lagging)
                 .forEach(machine -> machine.data.host.suspend("hash"::equals));
@@ -309,7 +323,7 @@ class LargeStoreCheckTest {
         running.forEach(machine -> machine.data.host.suspend("compactor"::equals));
         Map<Machine, Runnable> resume = new HashMap<>();
         running.forEach(machine -> resume.put(machine, machine.data.host.suspend("hash"::equals)));
-        leader = cluster.leader();
+        leader = cluster.electedLeader();
         Machine stalled = without(running, leader).getFirst();
         without(running, leader).getLast().alter("key", "value", 'X');
         cluster.run(Duration.ofSeconds(20));
@@ -342,7 +356,7 @@ class LargeStoreCheckTest {
         restartWithInitialCheck(List.of(leader, follower));
         Runnable resume = leader.data.host.suspend("hash"::equals);
         Runnable resumeFollower = follower.data.host.suspend("hash"::equals);
-        assertThat(cluster.leader()).isSameAs(leader);
+        assertThat(cluster.electedLeader()).isSameAs(leader);
         cluster.run(Duration.ofSeconds(20));
         lagging.restart();
         cluster.run(Duration.ofSeconds(10));
@@ -449,7 +463,7 @@ class LargeStoreCheckTest {
                     CompactionRequest.newBuilder().setRevision(revision).build());
             cluster.run(Duration.ofSeconds(10));
         }
-        assertThat(alarms()).containsExactly(follower.id());
+        assertThat(follower.divergence).isNotNull();
     }
 
     @Test
@@ -458,10 +472,10 @@ class LargeStoreCheckTest {
         suspectAndKillFollower();
         cluster.run(Duration.ofSeconds(20));
         follower.restart();
-        for (int i = 0; i < 200 && alarms().isEmpty(); i++) {
+        for (int i = 0; i < 400 && follower.divergence == null; i++) {
             cluster.run(Duration.ofMillis(50));
         }
-        assertThat(alarms()).containsExactly(follower.id());
+        assertThat(follower.divergence).isNotNull();
         assertThat(leader.metric(MISMATCHES)).as("no second scan was needed").isEqualTo(1);
     }
 
@@ -508,7 +522,7 @@ class LargeStoreCheckTest {
         assertThat(alarms()).isEmpty();
 
         follower.alter("key", "value", 'X');
-        requireAlarmWithin(Duration.ofSeconds(90));
+        requireStopWithin(Duration.ofSeconds(90));
     }
 
     private void start(ClusterOptions options, CorruptionOptions checks) {
@@ -575,9 +589,9 @@ class LargeStoreCheckTest {
         cluster.awaitVoters(3);
     }
 
-    private void requireAlarmWithin(Duration time) {
+    private void requireStopWithin(Duration time) {
         cluster.run(time);
-        assertThat(alarms()).containsExactly(follower.id());
+        assertThat(follower.divergence).isNotNull();
     }
 
     private List<Long> alarms() {

@@ -334,7 +334,7 @@ class RepairTest {
     }
 
     @Test
-    void raisesAlarmForMemberThatDoesNotRepairItself() {
+    void divergedMemberWithoutRepairStopsAndWritesContinue() {
         SimulatedCluster cluster = startWithKey(3, REPAIR);
         Machine wrong = cluster.followers().getFirst();
         wrong.options = ClusterOptions.DEFAULT;
@@ -343,23 +343,24 @@ class RepairTest {
         wrong.alter("key", "value", 'V');
         assertThat(cluster.leader().put("other", "").isOk()).isTrue();
         cluster.run(LONG);
-        assertThat(cluster.leader().put("key", "").text()).isEqualTo(CORRUPT);
+        assertThat(wrong.isRunning()).isFalse();
+        assertThat(cluster.leader().put("key", "").isOk()).isTrue();
     }
 
     @Test
     void clearsAlarmOfReplacedMember() {
         SimulatedCluster cluster = startWithKey(3, REPAIR);
         Machine wrong = cluster.followers().getFirst();
-        wrong.options = ClusterOptions.DEFAULT;
-        wrong.restart();
-        cluster.awaitVoters(3);
+        // Like an etcd member, it cannot be told to stop.
+        wrong.peers.respond(
+                "hash-mismatch",
+                (_, respond) -> respond.failed(new ClusterException(ClusterException.Reason.UNSUPPORTED, "")));
         wrong.alter("key", "value", 'V');
         assertThat(cluster.leader().put("other", "").isOk()).isTrue();
         cluster.runUntil("the alarm", () -> cluster.leader().metric("quoin_repair_hash_mismatches_total") > 0);
         cluster.run(Duration.ofSeconds(1));
         assertThat(cluster.leader().put("key", "").text()).isEqualTo(CORRUPT);
 
-        wrong.options = REPAIR;
         wrong.startEmpty();
         cluster.awaitVoters(3);
         cluster.run(Duration.ofSeconds(2));

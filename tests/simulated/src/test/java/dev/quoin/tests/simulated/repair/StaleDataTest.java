@@ -23,17 +23,21 @@ class StaleDataTest {
     private SimulatedCluster cluster;
 
     @Test
-    void rolledBackMemberRepairsItself() {
+    void rolledBackMemberWaitsUntilItIsDialedAndNeedsNoRepair() {
         Machine member = start(3, REPAIR).followers().getFirst();
-        long oldId = member.id();
+        long id = member.id();
         Data old = copyData(member);
         write(1);
+        cluster.machines.forEach(peer -> cluster.network.cut(peer.id(), id));
 
         rollBack(member, old);
+        cluster.run(LONG.multipliedBy(2));
+        assertThat(member.ready).isFalse();
+        cluster.network.mend();
 
-        cluster.runUntil("the repair", () -> member.ready && member.id() != oldId);
-        cluster.awaitVoters(3);
-        assertThat(member.refusal).contains(STALE);
+        member.awaitReady();
+        assertThat(member.id()).isEqualTo(id);
+        assertThat(member.refusal).isNull();
     }
 
     @Test
@@ -47,10 +51,12 @@ class StaleDataTest {
         Machine copy = startCopy(original, old);
         cluster.run(LONG.multipliedBy(2));
 
-        assertThat(copy.refusal).contains(STALE);
+        assertThat(copy.ready).isFalse();
         assertThat(cluster.leader().status().membership().voters()).contains(id);
         original.restart();
         cluster.awaitVoters(3);
+        cluster.runUntil("the copy stops", () -> copy.refusal != null);
+        assertThat(copy.refusal).contains(STALE);
         assertThat(original.id()).isEqualTo(id);
     }
 
@@ -135,7 +141,7 @@ class StaleDataTest {
     }
 
     @Test
-    void processThatHasLostItsAddressIsNotRepaired() {
+    void processAtTheRegisteredUrlDoesNotEvictANewerOne() {
         Machine former = start(3, REPAIR).followers().getFirst();
         long id = former.id();
         Data current = copyData(former);
@@ -144,12 +150,12 @@ class StaleDataTest {
         Machine moved = startCopy(former, current);
         moved.awaitReady();
         write(1);
-        moved.kill();
 
         ids.forEach(peer -> cluster.network.restore(id, peer));
         cluster.run(LONG.multipliedBy(2));
 
         assertThat(former.refusal).contains(STALE);
+        assertThat(moved.put("key", "").isOk()).isTrue();
         assertThat(cluster.leader().status().membership().voters()).contains(id);
     }
 

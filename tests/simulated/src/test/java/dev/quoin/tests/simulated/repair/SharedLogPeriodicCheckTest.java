@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that members on a shared log compare their stores with the default options, and without a compaction. */
-class SharedLogBaselineTest {
-    private static final Duration CHECKED = Duration.ofSeconds(150);
+class SharedLogPeriodicCheckTest {
+    private static final Duration CHECKED = Duration.ofMinutes(6);
     private static final String LAST_SUCCESS = "quoin_corruption_check_last_success_timestamp_seconds";
 
     private final SimulatedCluster cluster = new SimulatedCluster(3, ClusterOptions.DEFAULT);
@@ -38,13 +38,10 @@ class SharedLogBaselineTest {
     }
 
     @Test
-    void comparesEqualMembersOnce() throws Exception {
+    void comparesEqualMembers() throws Exception {
         Machine leader = cluster.leader();
         cluster.run(CHECKED);
-        double comparedAt = leader.metric(LAST_SUCCESS);
-        assertThat(comparedAt).isPositive();
-        cluster.run(CHECKED);
-        assertThat(leader.metric(LAST_SUCCESS)).isEqualTo(comparedAt);
+        assertThat(leader.metric(LAST_SUCCESS)).isPositive();
         assertThat(alarmedMembers()).isEmpty();
     }
 
@@ -57,11 +54,12 @@ class SharedLogBaselineTest {
         diverged.restart();
         cluster.run(CHECKED);
         assertThat(alarmedMembers()).isEmpty();
+        assertThat(diverged.divergence).isNull();
 
         log.configure(diverged.id(), "", log.content());
         diverged.restart();
         cluster.run(CHECKED);
-        assertThat(alarmedMembers()).containsExactly(diverged.id());
+        assertThat(diverged.divergence).contains("has diverged");
     }
 
     @Test
@@ -77,6 +75,7 @@ class SharedLogBaselineTest {
         split.restart();
         cluster.run(CHECKED);
         assertThat(alarmedMembers()).isEmpty();
+        assertThat(split.divergence).isNull();
     }
 
     private List<Long> alarmedMembers() throws InvalidProtocolBufferException {

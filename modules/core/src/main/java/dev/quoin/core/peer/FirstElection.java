@@ -1,0 +1,60 @@
+package dev.quoin.core.peer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.quoin.api.consensus.ConsensusStatus;
+import dev.quoin.api.consensus.ElectionLimit;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Makes a starting member prefer the newest log among the voters that have greeted it. Volume snapshots that are less
+ * than a second apart leave no trace in the floors, so an older member could otherwise win. Safety does not depend on
+ * this preference, and it ends with the first leader, or if the preferred voter does not win in time. Thread-safe.
+ */
+final class FirstElection {
+    /** A voter campaigns within two election timeouts, and may need a second attempt. */
+    private static final int ELECTION_TIMEOUTS = 4;
+
+    private final RestrictedFollower follower;
+    private final long timeoutNanos;
+
+    @GuardedBy("this")
+    private final Map<Long, Candidate> candidates = new HashMap<>();
+
+    @GuardedBy("this")
+    private boolean isOver;
+
+    private record Candidate(long processId, long greetedAt, ElectionLimit log) {}
+
+    FirstElection(RestrictedFollower follower, long electionNanos) {
+        this.follower = follower;
+        this.timeoutNanos = ELECTION_TIMEOUTS * electionNanos;
+    }
+
+    synchronized void greeted(long voter, Greeting peer, ConsensusStatus status, long now) {
+        Candidate known = candidates.get(voter);
+        if (!isOver && (known == null || known.processId != peer.processId())) {
+            ElectionLimit log = new ElectionLimit(peer.lastIndex(), peer.lastTerm(), 0);
+            candidates.put(voter, new Candidate(peer.processId(), now, log));
+            update(status, now);
+        }
+    }
+
+    synchronized void update(ConsensusStatus status, long now) {
+        if (isOver) {
+            return;
+        }
+        isOver = status.leaderId() != 0;
+        ElectionLimit newest = ElectionLimit.NONE;
+        for (Map.Entry<Long, Candidate> each : candidates.entrySet()) {
+            ElectionLimit log = each.getValue().log;
+            if (!isOver
+                    && now - each.getValue().greetedAt < timeoutNanos
+                    && status.membership().voters().contains(each.getKey())
+                    && newest.allows(log.lastIndex(), log.lastTerm())) {
+                newest = log;
+            }
+        }
+        follower.prefer(newest);
+    }
+}
