@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.consensus.ElectionLimit;
 import dev.quoin.api.consensus.LogExtent;
 import dev.quoin.api.peer.ClusterException.Reason;
 import dev.quoin.api.peer.Completion;
@@ -64,6 +65,51 @@ public interface ReplicationCases extends EngineCases {
     }
 
     @Test
+    default void limitedMembersElectNoLeaderUntilTheLimitAllowsALog() {
+        SimCluster cluster = started(1, 3);
+        SimMember leader = cluster.awaitLeader();
+        assumeTrue(leader.node().limitElections(ElectionLimit.NONE), "the engine does not limit elections");
+        cluster.proposeAndAwait(leader, "a");
+        cluster.awaitAgreement();
+        LogExtent log = leader.node().logExtent().orElseThrow();
+        List<SimMember> limited = cluster.members().subList(0, 2);
+
+        limited.forEach(member -> member.node().limitElections(ElectionLimit.ABSTAIN));
+        leader.crash();
+        leader.open().limitElections(limited.contains(leader) ? ElectionLimit.ABSTAIN : ElectionLimit.NONE);
+        leader.node().start();
+        cluster.simulation().runFor(Duration.ofSeconds(20));
+        assertThat(cluster.members()).noneMatch(member -> member.node().status().leader());
+
+        long minTerm = log.lastTerm() + 5;
+        limited.forEach(
+                member -> member.node().limitElections(new ElectionLimit(log.lastIndex(), log.lastTerm(), minTerm)));
+        assertThat(cluster.awaitLeader().node().status().term()).isGreaterThanOrEqualTo(minTerm);
+    }
+
+    @Test
+    default void readmissionCommitsANewEntryAndForgetsTheMembersProgress() {
+        SimCluster cluster = started(1, 3);
+        SimMember leader = cluster.awaitLeader();
+        assumeTrue(leader.node().limitElections(ElectionLimit.NONE), "the engine readmits no member");
+        cluster.proposeAndAwait(leader, "a");
+        cluster.awaitAgreement();
+        SimMember absent = cluster.member(leader.id() % 3 + 1);
+        absent.crash();
+        long before = leader.node().status().lastIndex();
+
+        ElectionLimit limit = awaitResult(cluster, done -> leader.node().readmit(absent.id(), done));
+        cluster.proposeAndAwait(leader, "b");
+
+        assertThat(limit.lastIndex())
+                .isGreaterThan(before)
+                .isLessThanOrEqualTo(leader.node().status().commitIndex());
+        assertThat(limit.minTerm()).isEqualTo(leader.node().status().term());
+        assertThat(leader.node().status().matchIndex().getOrDefault(absent.id(), 0L))
+                .isZero();
+    }
+
+    @Test
     default void everyMemberTakesProposals() {
         SimCluster cluster = started(1, 3);
         for (SimMember member : cluster.members()) {
@@ -116,8 +162,8 @@ public interface ReplicationCases extends EngineCases {
         assertThat(previewed).containsExactly(!leader.machine().previews().isEmpty());
     }
 
-    private static long awaitResult(SimCluster cluster, Consumer<Completion<Long>> request) {
-        Answer<Long> answer = new Answer<>();
+    private static <T> T awaitResult(SimCluster cluster, Consumer<Completion<T>> request) {
+        Answer<T> answer = new Answer<>();
         request.accept(answer);
         cluster.simulation().runUntil("an answer", answer::isAnswered, SimCluster.PATIENCE);
         assertThat(answer.failure()).isNull();
