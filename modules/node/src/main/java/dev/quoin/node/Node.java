@@ -200,20 +200,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task when this member learns that its data directory is a copy, was rolled back or replaces a lost one.
-     * The member then hears no leader, until it catches up or is {@linkplain #whenRefused refused}.
-     *
-     * @param task must not block
-     */
-    public void whenBehind(Runnable task) {
-        if (cluster.rollbacks != null) {
-            cluster.rollbacks.whenBehind(task);
-        }
-    }
-
-    /**
-     * Runs a task when a member that is {@linkplain #whenBehind behind} cannot catch up. The caller must then stop it
-     * without a repair, which would remove the original of a copy.
+     * Runs a task when this member learns that its data directory is a copy or replaces a lost one, or that it cannot
+     * catch up after a rollback. The caller must then stop it without a repair, which would remove a copy's original.
      *
      * @param task receives a one-line reason; must not block
      */

@@ -74,7 +74,6 @@ public final class RollbackGuard implements AutoCloseable {
     /** The voters whose floors restrict this member. */
     private final Set<Long> witnesses = ConcurrentHashMap.newKeySet();
 
-    private final CompletableFuture<Void> behind = new CompletableFuture<>();
     private final CompletableFuture<String> refusal = new CompletableFuture<>();
     private final CompletableFuture<String> divergence = new CompletableFuture<>();
     private final AtomicBoolean hasShownHistory = new AtomicBoolean();
@@ -145,11 +144,6 @@ public final class RollbackGuard implements AutoCloseable {
         } else if (!mustStop) {
             mayServe.run();
         }
-    }
-
-    /** Runs a task when this member learns that it is a copy, was rolled back or has lost its disk. Must not block. */
-    public void whenBehind(Runnable task) {
-        behind.thenRun(task);
     }
 
     /** Runs a task with a one-line reason when this member must stop, and must not be repaired. Must not block. */
@@ -274,7 +268,6 @@ public final class RollbackGuard implements AutoCloseable {
                 mustStop = true;
             }
         }
-        behind.complete(null);
     }
 
     /** Stops a copy whose original keeps reporting. The reports of a process that was just rolled back expire. */

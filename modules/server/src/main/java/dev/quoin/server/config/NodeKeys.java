@@ -228,6 +228,12 @@ public final class NodeKeys {
                         "Restart this member from its data as the only member of the cluster. All others are"
                                 + " removed.")
                 .key(
+                        "force-new-cluster-bump-amount",
+                        ConfigType.INTEGER,
+                        "0",
+                        "With --force-new-cluster, add this amount to the revision and mark the history as compacted.",
+                        ConfigRange.between("0", "1000000000000000"))
+                .key(
                         "max-learners",
                         ConfigType.INTEGER,
                         "1",

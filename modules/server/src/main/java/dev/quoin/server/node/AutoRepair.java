@@ -45,7 +45,6 @@ final class AutoRepair {
         if (!state.needsRepair()) {
             return () -> adopt(bootstrap.plan());
         }
-        forced.beforeRepair();
         try (DataDirectory directory = DataDirectory.open(files.dataDir())) {
             BootstrapPlan plan = bootstrap.plan(state.applicant(bootstrap.startOptions(), formerIdentity(directory)));
             state.admitted();

@@ -95,6 +95,10 @@ public final class EmbeddedNode implements AutoCloseable {
         if (options.features().repairs()) {
             throw new ConfigException("an embedded node does not support --auto-repair, which restarts the node");
         }
+        if (values.number(ForcedBump.KEY) > 0) {
+            throw new ConfigException(
+                    "an embedded node does not support --" + ForcedBump.KEY + ", which restarts the node");
+        }
         MemoryBudget.ofLauncher().check(values);
         Providers providers = Providers.choose(options.plugins(), settings, plugins);
         providers.rejectUnusedFlags(settings);

@@ -129,20 +129,18 @@ public final class NodeProcess {
      * damage or lost its member ID. Returns true if it stopped because it was removed from its cluster.
      */
     private static boolean run(NodeOptions options, Settings settings, Providers providers, StopSignal signal) {
-        ForcedStart forced = new ForcedStart(options);
+        ForcedStart forced = new ForcedStart(options, new ForcedBump(options, settings, providers));
         AutoRepair repair = repair(forced, signal);
 
         while (true) {
+            Ending ending = Ending.REPAIR;
             try (NodeAssembly node =
                     NodeAssembly.start(forced.options(), settings, providers, new OwnProcess(), repair)) {
                 signal.install();
-                if (forced.mustForce(node, signal)) {
-                    repair = repair(forced, signal);
-                    continue;
-                }
+                forced.started();
                 Duration delay = settings.node().duration("shutdown-delay");
-                Ending ending = serve(node, signal, delay, repair == null ? null : repair.state);
-                if (ending != Ending.REPAIR) {
+                ending = serve(node, signal, delay, repair == null ? null : repair.state, forced.mustBump());
+                if (ending != Ending.REPAIR && ending != Ending.BUMP) {
                     return ending == Ending.REMOVED;
                 }
             } catch (NotStartedException e) {
@@ -151,6 +149,10 @@ public final class NodeProcess {
                 if (repair == null || signal.received().isDone() || !repair.state.recoversFrom(e)) {
                     throw e;
                 }
+            }
+            if (ending == Ending.BUMP) {
+                forced.bump();
+                repair = repair(forced, signal);
             }
         }
     }
@@ -162,10 +164,12 @@ public final class NodeProcess {
     private enum Ending {
         SIGNAL,
         REMOVED,
-        REPAIR
+        REPAIR,
+        BUMP
     }
 
-    private static Ending serve(NodeAssembly node, StopSignal signal, Duration delay, @Nullable RepairState repair) {
+    private static Ending serve(
+            NodeAssembly node, StopSignal signal, Duration delay, @Nullable RepairState repair, boolean mustBump) {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();
@@ -177,8 +181,11 @@ public final class NodeProcess {
         node.whenDirectoryIdMismatch(removed::completeExceptionally);
         // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
         awaitAny(ready, removed, diverged, refused, signal.received());
-        List<InetSocketAddress> addresses =
-                ready.isDone() && !diverged.isDone() && !refused.isDone() ? node.serve() : List.of();
+        boolean isReady = ready.isDone() && !diverged.isDone() && !refused.isDone();
+        if (isReady && mustBump && !signal.received().isDone()) {
+            return Ending.BUMP;
+        }
+        List<InetSocketAddress> addresses = isReady && !mustBump ? node.serve() : List.of();
         if (!addresses.isEmpty()) {
             ServiceManager.ready();
         }
