@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.apply.AheadMark;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.KeyScan;
@@ -20,7 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/** Operations on a backend after a {@link Replay} has ended. */
+/** Operations on a backend that no member is using, such as one after a {@link Replay}. */
 public final class RestoredStore {
     private static final int PAGE_BYTES = 1 << 20;
     private static final byte[] KUBERNETES = "/registry/".getBytes(US_ASCII);
@@ -47,6 +48,21 @@ public final class RestoredStore {
             txn.commit(backend.appliedIndex());
         }
         backend.sync();
+    }
+
+    /**
+     * Durably raises the revision of a stopped member that is alone in its cluster, and marks all history as compacted.
+     * The state then supersedes the member's log. Returns the new revision.
+     */
+    public long bumpAfterLog(long amount, long lastLogIndex) {
+        long revision;
+        try (WriteTxn txn = backend.begin()) {
+            RevisionBump.add(txn, amount);
+            revision = RevisionBump.read(txn);
+            AheadMark.commitAfterLog(txn, lastLogIndex);
+        }
+        backend.sync();
+        return revision;
     }
 
     /** Returns true if the cluster had a {@code CORRUPT} alarm at this point. */

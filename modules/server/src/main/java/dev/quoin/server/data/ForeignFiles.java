@@ -35,6 +35,7 @@ final class ForeignFiles {
             DataDirectory.LAST_COMMAND,
             DataDirectory.FLOORS,
             "forced",
+            "forced-bump",
             "quota");
 
     /** The name that the Helm chart gives to the identity file of a directory that a restored one has replaced. */

@@ -5,9 +5,7 @@ import dev.quoin.api.consensus.LogReader;
 import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
-import dev.quoin.api.storage.WriteTxn;
-import dev.quoin.core.apply.AheadMark;
-import dev.quoin.core.store.RevisionBump;
+import dev.quoin.backup.restore.RestoredStore;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
@@ -79,13 +77,7 @@ record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
     }
 
     private void raise(StorageBackend store, long lastIndex) {
-        long revision;
-        try (WriteTxn txn = store.begin()) {
-            RevisionBump.add(txn, amount());
-            revision = RevisionBump.read(txn);
-            AheadMark.commitAfterLog(txn, lastIndex);
-        }
-        store.sync();
+        long revision = new RestoredStore(store).bumpAfterLog(amount(), lastIndex);
         // OpenShift's tests read the key bump-amount from the log.
         LOG.atInfo()
                 .addKeyValue("bump-amount", amount())

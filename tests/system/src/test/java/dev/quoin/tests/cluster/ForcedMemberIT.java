@@ -1,6 +1,7 @@
 package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -60,7 +61,53 @@ class ForcedMemberIT {
     }
 
     @Test
-    void flagThatIsLeftSetForcesOnlyWithoutQuorum() {
+    void bumpRaisesTheRevisionOnceAndReachesLaterMembersAndTheBackup() {
+        BackupArchive archive = BackupArchive.in(directory);
+        try (Members members = Members.start(directory, 1)) {
+            Member survivor = members.leader();
+            long revision;
+            try (MemberClient client = survivor.client()) {
+                revision = client.put("key", "value");
+            }
+            survivor.kill();
+            archive.enable(survivor.spec()).flag("--backup-interval", "100ms");
+            survivor.spec().flag("--force-new-cluster", "true").flag("--force-new-cluster-bump-amount", "1000");
+            survivor.start();
+            try (MemberClient client = survivor.client()) {
+                assertThat(client.put("next", "value")).isEqualTo(revision + 1001);
+                assertThatThrownBy(() -> client.hash(revision)).hasMessageContaining("compacted");
+            }
+            Member added = new Membership(members).add(false);
+            members.joined(added);
+            added.start();
+            survivor.kill();
+            survivor.start();
+            members.requireEqualHashes(revision + 1001);
+            assertThat(survivor.revision()).isEqualTo(revision + 1001);
+
+            // Another amount is a new request.
+            members.all().forEach(Member::kill);
+            survivor.spec().flag("--force-new-cluster-bump-amount", "2000");
+            survivor.start();
+            try (MemberClient client = survivor.client()) {
+                assertThat(client.members()).hasSize(1);
+                assertThat(client.get("key", false)).isEqualTo("value");
+                assertThat(client.put("last", "value")).isEqualTo(revision + 3002);
+            }
+            BackupArchive.awaitCurrent(survivor.spec());
+            assertThat(archive.run(
+                                    "quoinutl",
+                                    "backup",
+                                    "save",
+                                    directory.resolve("point.db").toString())
+                            .expectSuccess()
+                            .text())
+                    .contains("(revision " + (revision + 3002) + ",");
+        }
+    }
+
+    @Test
+    void flagThatIsLeftSetForcesAgainOnlyOnRequest() throws IOException {
         try (Members members = Members.start(directory, 1)) {
             Member survivor = members.leader();
             survivor.kill();
@@ -78,6 +125,18 @@ class ForcedMemberIT {
 
             members.all().forEach(Member::kill);
             survivor.spec().flag("--heartbeat-interval", "10").flag("--election-timeout", "50");
+            survivor.launch();
+            Eventually.until("a campaign", () -> survivor.timesLogged("began an election") > 0);
+            assertThat(survivor.timesLogged("--force-new-cluster has no effect"))
+                    .isPositive();
+            added.start();
+            survivor.awaitReady();
+            try (MemberClient client = survivor.client()) {
+                assertThat(client.members()).hasSize(2);
+            }
+
+            members.all().forEach(Member::kill);
+            Files.delete(survivor.spec().dataDir().resolve("member/forced"));
             survivor.start();
             try (MemberClient client = survivor.client()) {
                 assertThat(client.members()).hasSize(1);
