@@ -62,8 +62,11 @@ class StartDurabilityTest {
     }
 
     private static NodeOptions options(String... flags) {
-        return NodeOptions.of(Settings.read(List.of(flags), Map.of(), NodeKeys.spec(), List.of())
-                .node());
+        return NodeOptions.of(settings(flags).node());
+    }
+
+    private static Settings settings(String... flags) {
+        return Settings.read(List.of(flags), Map.of(), NodeKeys.spec(), List.of());
     }
 
     private static MemberHome open(NodeOptions options) {
@@ -105,7 +108,8 @@ class StartDurabilityTest {
                 NodeOptions forced = options("--data-dir=" + data, "--force-new-cluster");
                 open(forced).close();
                 workload.returned(0);
-                new ForcedStart(forced).beforeNewIdentity();
+                // Without a bump amount, no provider is used.
+                new ForcedStart(forced, new ForcedBump(forced, settings(), null)).beforeNewIdentity();
                 workload.returned(0);
             });
         }
