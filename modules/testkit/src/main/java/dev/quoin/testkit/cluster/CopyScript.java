@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * Starts an old copy of a voter's disk: beside the voter during a partition, while the voter is down, or in its place.
- * The copy must exit, and the voter must keep its place. The usual checks find a second leader or a lost write. The
- * cluster must be quiet.
+ * A copy at another address must never serve, and must exit once the voter is back. In the voter's place, it must catch
+ * up. The usual checks find a second leader or a lost write. The cluster must be quiet.
  */
 final class CopyScript extends Script {
     /** The time in which a member reports an entry, and its peers save the report. */
@@ -45,10 +45,11 @@ final class CopyScript extends Script {
         while (minority.size() > voters().size() / 2) {
             minority.remove(any(minority));
         }
-        switch (random.nextInt(3)) {
+        switch (random.nextInt(4)) {
             case 0 -> split(image, minority);
             case 1 -> replace(image, original);
-            default -> rollBack(image, original, minority);
+            case 2 -> rollBackWithoutLeader(image, original, minority);
+            default -> rollBackUnderLeader(image, original);
         }
         liveness.check(voters());
     }
@@ -64,8 +65,8 @@ final class CopyScript extends Script {
         world.simulation.runFor(ELECTED);
         attempt(any(others), EtcdMethods.KV_PUT, put());
         attempt(any(minority), EtcdMethods.KV_PUT, put());
-        requireExit(copy);
         world.network.mend();
+        requireExit(copy);
     }
 
     private void replace(MemberSite image, ClusterMember original) {
@@ -79,46 +80,64 @@ final class CopyScript extends Script {
     }
 
     /** Lets the minority miss a write, and then offers it the old disk as the rest of a majority. */
-    private void rollBack(MemberSite image, ClusterMember original, List<ClusterMember> minority) {
+    private void rollBackWithoutLeader(MemberSite image, ClusterMember original, List<ClusterMember> minority) {
         List<ClusterMember> holders = outside(minority);
         minority.forEach(ClusterMember::crash);
         attempt(original, EtcdMethods.KV_PUT, put());
         world.simulation.runFor(ELECTED);
         attempt(original, EtcdMethods.KV_PUT, put());
         holders.forEach(ClusterMember::crash);
-        world.fault("rolls back " + original.name());
         minority.forEach(roster::start);
-        ClusterMember rolledBack = start(image, original.id());
+        ClusterMember rolledBack = rollBack(image, original);
         world.simulation.runFor(ELECTED);
         attempt(any(minority), EtcdMethods.KV_PUT, put());
-        requireExit(rolledBack);
 
-        world.fault("restarts the old disk without the peers that have refused it");
+        world.fault("restarts the old disk without the peers that know its floor");
         minority.forEach(ClusterMember::kill);
-        start(rolledBack);
-        requireExit(rolledBack);
-        restart(roster.members());
+        rolledBack.kill();
+        roster.start(rolledBack);
+        world.simulation.runFor(ELECTED);
+        world.checks.require(!rolledBack.hasServed(), () -> rolledBack.name() + " serves its old data");
+        for (ClusterMember member : shuffled(roster.members())) {
+            roster.start(member);
+            world.simulation.runFor(Duration.ofMillis(random.nextInt(1000)));
+        }
+        awaitCaughtUp();
+    }
+
+    /** Rolls a voter back while the others serve. A leader remembers the entries that it has lost. */
+    private void rollBackUnderLeader(MemberSite image, ClusterMember original) {
+        original.crash();
+        world.simulation.runFor(Duration.ofMillis(random.nextInt(1000)));
+        rollBack(image, original);
+        awaitCaughtUp();
+    }
+
+    /** Replaces the disk of a stopped voter for good, and starts the voter. All checks apply to it. */
+    private ClusterMember rollBack(MemberSite image, ClusterMember original) {
+        world.fault("rolls back " + original.name());
+        world.members.remove(original);
+        original.retire();
+        ClusterMember rolledBack = world.add(image.copy(original.name(), original.id()));
+        roster.start(rolledBack);
+        return rolledBack;
     }
 
     private ClusterMember start(MemberSite image, long address) {
         ClusterMember copy = world.addCopy(image.copy(image.name() + ++copies, address));
-        start(copy);
-        return copy;
-    }
-
-    private void start(ClusterMember copy) {
         world.trace.add("op", () -> "starts " + copy.name());
         copy.start(reason -> {
             world.trace.add(copy.name(), () -> "exits: " + reason);
             world.checks.require(
-                    copy.site().address() == copy.id() || !copy.running().wouldAskForRepair(),
-                    () -> copy.name() + " would have its original replaced");
+                    !copy.running().wouldAskForRepair(), () -> copy.name() + " would have its original replaced");
             world.simulation.after(Duration.ZERO, copy::kill);
         });
+        return copy;
     }
 
     private void requireExit(ClusterMember copy) {
         await(copy.name() + " exits", () -> !copy.isRunning());
+        world.checks.require(!copy.hasServed(), () -> copy.name() + " has served");
     }
 
     private void restart(List<ClusterMember> members) {

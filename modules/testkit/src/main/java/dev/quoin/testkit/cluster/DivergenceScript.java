@@ -7,9 +7,9 @@ import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.PutRequest;
 
 /**
- * Restarts a learner, or one of at least three voters, with a wrong value in its store. With the initial check, the
- * member must exit without an alarm, also at its next start. Otherwise the periodic check must detect it. No check may
- * blame another member. The cluster must be quiet.
+ * Restarts a learner, or one of at least three voters, with a wrong value in its store. The member must exit without an
+ * alarm, also at its next start, and must not serve while a check at its start is pending. Only the periodic check of a
+ * sole voter may raise an alarm instead. No check may blame another member. The cluster must be quiet.
  */
 final class DivergenceScript extends Script {
     private static final String KEY = "diverging";
@@ -42,11 +42,13 @@ final class DivergenceScript extends Script {
             return;
         }
         if (world.has(Feature.INITIAL_CHECK)) {
-            await("the diverged member exits", () -> !victim.isRunning());
-            roster.start(victim);
-            await("the diverged member exits again", () -> !victim.isRunning());
+            requireExitWithoutService(victim);
         } else {
             awaitPeriodicCheck(victim);
+        }
+        if (!victim.isRunning()) {
+            roster.start(victim);
+            requireExitWithoutService(victim);
         }
         victim.retire();
         remove(victim);
@@ -59,10 +61,15 @@ final class DivergenceScript extends Script {
         liveness.check(roster.members());
     }
 
+    private void requireExitWithoutService(ClusterMember victim) {
+        victim.running().whenReady(() -> world.checks.found(victim.name() + " serves a wrong value"));
+        await("the diverged member exits", () -> !victim.isRunning());
+    }
+
     private void awaitPeriodicCheck(ClusterMember victim) {
-        world.checks.allowAlarm(AlarmType.CORRUPT, victim.id());
         if (roster.voters().size() == 1) {
             // One voter cannot tell which of two members is wrong, so the alarm may name the whole cluster.
+            world.checks.allowAlarm(AlarmType.CORRUPT, victim.id());
             world.checks.allowAlarm(AlarmType.CORRUPT, 0);
         }
         await(

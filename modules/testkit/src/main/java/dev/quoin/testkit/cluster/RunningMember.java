@@ -28,7 +28,10 @@ public interface RunningMember extends AutoCloseable {
     /** Runs a task, with the reason, once the process must exit because it disagrees with its peers on the data. */
     default void whenDiverged(Consumer<String> task) {}
 
-    /** Returns true if the process has disagreed with its peers, and automatic repair would replace its member. */
+    /**
+     * Returns true if the process has disagreed with its peers, and automatic repair would replace its member. That
+     * must never happen to a copy at another address.
+     */
     default boolean wouldAskForRepair() {
         return false;
     }

@@ -51,11 +51,7 @@ public enum Scenario {
     /** Returns the scenario that a seed runs. */
     public static Scenario of(long seed) {
         return switch (Math.floorMod(seed, 10)) {
-            case 1 ->
-                Boolean.getBoolean("quoin.sim.pending")
-                        ? List.of(MIXED, RESTORED_VOLUMES, MIXED, FORKED_HISTORY)
-                                .get(Math.floorMod(seed / 10, 4))
-                        : MIXED;
+            case 1 -> List.of(MIXED, RESTORED_VOLUMES, MIXED, FORKED_HISTORY).get(Math.floorMod(seed / 10, 4));
             case 2 ->
                 List.of(MIXED, FULL_VOLUME, DIVERGED_MEMBER, STALE_MEMBER_LISTS).get(Math.floorMod(seed / 10, 4));
             case 3 -> LARGE_REQUESTS;

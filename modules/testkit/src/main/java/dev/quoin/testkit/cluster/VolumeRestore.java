@@ -70,7 +70,8 @@ final class VolumeRestore {
                 > order.size() / 2;
     }
 
-    void run() {
+    /** @param writes the number of writes that the first quorum must acknowledge before the other members start */
+    void run(int writes) {
         world.trace.add(
                 "op",
                 () -> "restores the snapshots "
@@ -86,24 +87,29 @@ final class VolumeRestore {
         for (int i = 0; i < order.size(); i++) {
             start(world.members.get(i));
             world.simulation.runFor(Duration.ofMillis(random.nextInt(10 << random.nextInt(9))));
-            if (world.scenario == Scenario.FORKED_HISTORY && i == order.size() / 2 && mayFork) {
-                // With many writes, the new history becomes longer than the old one.
-                int wanted = random.nextBoolean() ? random.nextInt(1, 10) : 300;
-                await("the older members acknowledge writes", () -> acknowledged >= wanted);
+            if (i == order.size() / 2) {
+                await("the older members acknowledge writes", () -> acknowledged >= writes);
             }
         }
-        awaitService();
         if (mayFork) {
             world.simulation.runFor(COMPARED);
-            awaitService();
         }
+        // An older quorum that has elected a leader, but has written nothing, leaves the choice to an operator.
+        if (!mayFork || acknowledged > 0) {
+            checkOutcome();
+        }
+        world.ended = true;
+        world.members.stream().filter(ClusterMember::isRunning).forEach(ClusterMember::crash);
+    }
+
+    private void checkOutcome() {
+        awaitService();
         for (ClusterMember member : world.members) {
             if (!member.isRunning()) {
                 requireLastingRefusal(member);
             }
         }
         compare();
-        world.members.stream().filter(ClusterMember::isRunning).forEach(ClusterMember::crash);
     }
 
     private void createMembers() {
@@ -147,11 +153,9 @@ final class VolumeRestore {
         world.checks.require(
                 image.moment() >= served.moment(),
                 () -> member.name() + " exits, although its data is a prefix of the served data");
-        world.isolate(member);
         start(member);
         await(member.name() + " exits again", () -> !member.isRunning() || member.isReady());
         world.checks.require(!member.isRunning(), () -> member.name() + " serves after its refusal");
-        world.network.mend();
     }
 
     /** Stops the clients, and compares the members as soon as they are at one index. */

@@ -23,6 +23,7 @@ final class VolumeSnapshots extends Script {
     /** The number of orders that one seed tries. Consecutive seeds of a scenario and size try different ones. */
     private static final int ORDERS = 12;
 
+    private static final int MANY_WRITES = 400;
     private static final int LOAD_CLIENT = 100;
 
     private int puts;
@@ -55,11 +56,16 @@ final class VolumeSnapshots extends Script {
         world.ended = true;
         world.fault("destroys the cluster");
         roster.members().forEach(ClusterMember::crash);
+        if (world.scenario == Scenario.FORKED_HISTORY) {
+            // After many writes, the new history is longer than the old one, so no member is behind its floor.
+            new VolumeRestore(world, world.successor("v0"), images).run(MANY_WRITES);
+            new VolumeRestore(world, world.successor("v1"), images).run(random.nextInt(1, 10));
+            return;
+        }
         int orders = factorial(images.size());
         long first = Scenario.turn(world.simulation.seed()) / 2 * ORDERS;
         for (int i = 0; i < Math.min(ORDERS, orders); i++) {
-            World restored = world.successor("v" + i);
-            new VolumeRestore(world, restored, order(images, Math.floorMod(first + i, orders))).run();
+            new VolumeRestore(world, world.successor("v" + i), order(images, Math.floorMod(first + i, orders))).run(0);
         }
     }
 
@@ -82,7 +88,8 @@ final class VolumeSnapshots extends Script {
             }
             if (gap == Gap.LONG) {
                 longGaps++;
-                int extra = random.nextInt(8) == 0 ? LONGEST_MILLIS / (members.size() - 1) : 1000;
+                boolean isLongest = world.scenario == Scenario.RESTORED_VOLUMES && random.nextInt(8) == 0;
+                int extra = isLongest ? LONGEST_MILLIS / (members.size() - 1) : 1000;
                 world.simulation.runFor(REPORTED.plusMillis(random.nextInt(extra)));
             }
             world.fault("takes a snapshot of the disk of " + member.name() + " after the gap " + gap);

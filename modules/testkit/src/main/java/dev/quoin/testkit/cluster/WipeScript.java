@@ -20,9 +20,6 @@ final class WipeScript extends Script {
         List<ClusterMember> voters = roster.votingMembers();
         ClusterMember victim = random.nextBoolean() ? voters.getFirst() : any(voters);
         boolean foundsAlone = victim.site().founders().size() == 1;
-        if (foundsAlone && !Boolean.getBoolean("quoin.sim.pending")) {
-            return;
-        }
         List<ClusterMember> minority = shuffled(votersOtherThan(victim)).subList(0, voters.size() / 2);
         minority.forEach(ClusterMember::stop);
         attempt(

@@ -22,7 +22,8 @@ final class MetaRows {
             + "|counts_verified|ahead_of_log|peak|indexed|note/.*|\u00ff.*";
 
     /** A new row is compared unless it is listed here. */
-    private static final Pattern UNCOMPARED = Pattern.compile(LOCAL + "|orphans_up_to|orphans_due", Pattern.DOTALL);
+    private static final Pattern UNCOMPARED =
+            Pattern.compile(LOCAL + "|orphans_up_to|orphans_due|applied_checksum|applied_terms", Pattern.DOTALL);
 
     private static final Pattern PREVIOUS_RELEASE = Pattern.compile(
             LOCAL + "|configuration|cluster_version|removed_members|life/.*|repair/.*|downgrade|rules|revision_bump"

@@ -8,25 +8,16 @@ import dev.quoin.control.admission.Verdict;
 import dev.quoin.node.Node;
 import dev.quoin.testkit.cluster.RunningMember;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Adapts a node to the simulator's interface. */
-record QuoinMember(
-        Node node,
-        ConsensusNode engine,
-        SiteStores stores,
-        CompletableFuture<String> diverged,
-        AtomicBoolean isRepairable)
+record QuoinMember(Node node, ConsensusNode engine, SiteStores stores, CompletableFuture<String> diverged)
         implements RunningMember {
     @Override
     public void start() {
         node.whenDiverged(diverged::complete);
         node.onDirectoryIdMismatch(() -> diverged.complete("its data directory ID is not the recorded one"));
-        node.whenRefused(refusal -> {
-            isRepairable.set(refusal.isAtOwnAddress());
-            diverged.complete(refusal.reason());
-        });
+        node.whenRefused(refusal -> diverged.complete(refusal.reason()));
         node.check(verdict -> {
             if (verdict instanceof Verdict.Join) {
                 node.start();
@@ -64,11 +55,6 @@ record QuoinMember(
     @Override
     public void whenDiverged(Consumer<String> task) {
         diverged.thenAccept(task);
-    }
-
-    @Override
-    public boolean wouldAskForRepair() {
-        return isRepairable.get();
     }
 
     @Override

@@ -72,7 +72,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -443,8 +442,7 @@ public final class QuoinMembers implements MemberFactory {
                     ? opener.apply(tap.apply(machine), peers)
                     : promises.open(site, tap.apply(machine), peers, opener);
         });
-        return new QuoinMember(
-                node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>(), new AtomicBoolean());
+        return new QuoinMember(node, Objects.requireNonNull(member.get()), stores, new CompletableFuture<>());
     }
 
     private static List<KnownMember> known(MemberSite site) {
@@ -509,8 +507,9 @@ public final class QuoinMembers implements MemberFactory {
             return new CorruptionOptions(Duration.ZERO, Duration.ZERO, false);
         }
         boolean initial = has(site, Feature.INITIAL_CHECK);
-        return initial && site.scenario() == Scenario.DIVERGED_MEMBER
-                ? new CorruptionOptions(Duration.ZERO, Duration.ZERO, true)
+        // Members must find a fork without comparing their stores.
+        return initial && site.scenario() == Scenario.DIVERGED_MEMBER || site.scenario() == Scenario.FORKED_HISTORY
+                ? new CorruptionOptions(Duration.ZERO, Duration.ZERO, initial)
                 : new CorruptionOptions(Duration.ofSeconds(1), Duration.ofMillis(800), initial);
     }
 
