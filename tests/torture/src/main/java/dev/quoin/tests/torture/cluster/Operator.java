@@ -203,8 +203,8 @@ public final class Operator {
     }
 
     /**
-     * Waits until each member with another history has exited, also after a restart, and replaces those members. The
-     * caller checks that a member that serves does not return its own data.
+     * Waits until each member with another history has exited, also after a restart, and replaces those members. With
+     * automatic repair, a member may serve instead, and the caller checks that it has a new ID.
      */
     public void resolveDivergence(List<Member> diverged) {
         List<Member> refused = new ArrayList<>();
@@ -218,7 +218,8 @@ public final class Operator {
                 journal.count("diverged members that exited", 1);
                 refused.add(member);
             } else {
-                journal.count("diverged members that took the majority's data", 1);
+                journal.require(cluster.repairsItself(), () -> member + " has another history, but serves");
+                journal.count("diverged members that repaired themselves", 1);
                 keep(member);
             }
         }

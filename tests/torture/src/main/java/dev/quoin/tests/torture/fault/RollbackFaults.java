@@ -1,12 +1,13 @@
 package dev.quoin.tests.torture.fault;
 
-import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.tests.torture.cluster.Incarnation;
 import dev.quoin.tests.torture.cluster.Member;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Faults that restart Raft members at their own addresses from old copies of their data directories. */
 final class RollbackFaults {
@@ -80,6 +81,9 @@ final class RollbackFaults {
                 List.copyOf(StaleData.votersWithout(round, List.of(victim)).subList(0, round.cluster.quorum()));
         List<Member> minority = StaleData.votersWithout(round, majority);
         requireSameIdsAfterwards(round, majority);
+        Set<Long> divergedIds = minority.stream()
+                .map(member -> StaleData.memberId(round, member))
+                .collect(Collectors.toSet());
         round.cluster.servers().forEach(Member::terminate);
         majority.forEach(member -> member.copyDataTo(older(member)));
         writeLostKey(round, minority);
@@ -95,8 +99,9 @@ final class RollbackFaults {
         round.monitor.requireAvailable(majority, false, "after " + majority + " were rolled back");
 
         round.journal.event("  " + minority + " return with another history");
-        List<ForbiddenReads> reads =
-                minority.stream().map(member -> startDiverged(round, member)).toList();
+        List<ForbiddenReads> reads = minority.stream()
+                .map(member -> startDiverged(round, member, divergedIds))
+                .toList();
         round.repairs.add(() -> {
             round.operator.resolveDivergence(minority);
             reads.forEach(ForbiddenReads::stop);
@@ -120,7 +125,7 @@ final class RollbackFaults {
         voters.forEach(Member::terminate);
     }
 
-    private static ForbiddenReads startDiverged(Round round, Member member) {
+    private static ForbiddenReads startDiverged(Round round, Member member, Set<Long> divergedIds) {
         member.setMayDiverge(true);
         member.setMayFail(true);
         if (round.cluster.repairsItself()) {
@@ -131,12 +136,9 @@ final class RollbackFaults {
                 round.journal,
                 member,
                 LOST_KEY,
-                RollbackFaults::hasKey,
-                member + " has diverged from the majority, but serves its own data");
-    }
-
-    private static boolean hasKey(RangeResponse read) {
-        return read.getCount() > 0;
+                read -> read.getCount() > 0
+                        || divergedIds.contains(read.getHeader().getMemberId()),
+                member + " has diverged from the majority, but serves without a repair");
     }
 
     /** A member that is only behind catches up without a repair. */
