@@ -31,6 +31,9 @@ class CopiedMemberIT {
     private static final String LOCK = "lock";
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The time in which a quorum would elect a leader, or a process would ask for a repair. */
+    private static final Duration ELECTION_TIME = Duration.ofSeconds(6);
+
     @TempDir
     Path directory;
 
@@ -56,16 +59,18 @@ class CopiedMemberIT {
                     "the majority grants the lock", () -> tryLock(original).equals(original.name()));
             copy.launch();
             isolated.gate().admitOnly(List.of(copy));
-            Eventually.until("the copy exits", () -> {
-                assertThat(tryLock(isolated)).as("the owner in the minority").isEmpty();
-                return !copy.node().isAlive();
-            });
-            assertExitsAsStale(copy);
+            StaleData.awaitRestriction(copy);
+            StaleData.during(
+                    ELECTION_TIME,
+                    () -> assertThat(tryLock(isolated))
+                            .as("the owner in the minority")
+                            .isEmpty());
             Eventually.until(
                     "the peer logs the address of the copy",
                     () -> hasLogged(isolated, StaleData.PEER_WARNING, StaleData.ERROR, "remote-address", "127.0.0.1"));
 
             members.all().forEach(member -> member.gate().refuse(port -> false));
+            StaleData.assertExitsWithoutServing(copy, StaleData.ERROR);
             members.requireEqualHashes(write(isolated, "healed"));
             assertThat(read(original)).isEqualTo("healed");
             try (MemberClient client = isolated.client()) {
@@ -99,8 +104,10 @@ class CopiedMemberIT {
 
         original.stop();
         copy.launch();
-        assertExitsAsStale(copy);
-        copy.launch();
+        StaleData.awaitRestriction(copy);
+        StaleData.during(
+                ELECTION_TIME,
+                () -> assertThat(copy.timesLogged(StaleData.READY)).isZero());
         original.start();
         assertExitsAsStale(copy);
 
@@ -122,9 +129,10 @@ class CopiedMemberIT {
 
             original.kill();
             copy.launch();
-            assertExitsAsStale(copy);
+            StaleData.awaitRestriction(copy);
 
             original.start();
+            StaleData.assertExitsWithoutServing(copy, StaleData.ERROR);
             members.requireEqualHashes(write(original, "later"));
         }
     }

@@ -122,7 +122,7 @@ class PrefixQuotaIT {
     }
 
     /** Waits until a member has counted two keys, and checks that it rejects a third. */
-    private static QuotaUsage requireFull(NodeSpec member) {
+    static QuotaUsage requireFull(NodeSpec member) {
         try (MemberClient client = new MemberClient(member.ports(), Eventually.TIMEOUT)) {
             QuotaUsage usage = Eventually.get("two keys are counted", Eventually.TIMEOUT, () -> counted(client));
             assertThatThrownBy(() -> client.put("/events/3", "three")).hasMessage(NO_SPACE);

@@ -165,7 +165,7 @@ class RepairIT {
                 "key " + Base64.getEncoder().encodeToString(key) + "\n");
     }
 
-    private static long putCanary(Members members) {
+    static long putCanary(Members members) {
         try (MemberClient client = members.leader().client()) {
             long revision = client.put("canary", CANARY);
             members.awaitRevision(revision);
@@ -203,7 +203,7 @@ class RepairIT {
     }
 
     /** Changes a value and leaves valid checksums, by way of etcd's database format, which has none for values. */
-    private static void changeCanary(Member member) throws IOException {
+    static void changeCanary(Member member) throws IOException {
         ServerProgram quoin = member.spec().program();
         MemberConverter converter = new MemberConverter("3.7");
         converter.replace(member, new ServerProgram(ServerProgram.Kind.ETCD, Path.of("etcd")));

@@ -2,6 +2,8 @@ package dev.quoin.tests.cluster;
 
 import static dev.quoin.tests.cluster.StaleData.assertExitsAsStale;
 import static dev.quoin.tests.cluster.StaleData.read;
+import static dev.quoin.tests.cluster.StaleData.rollBack;
+import static dev.quoin.tests.cluster.StaleData.takeSnapshot;
 import static dev.quoin.tests.cluster.StaleData.voterIds;
 import static dev.quoin.tests.cluster.StaleData.write;
 import static dev.quoin.tests.cluster.StaleData.writeAndAwaitReports;
@@ -10,14 +12,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests members that restart at their own address from an old copy of their data directory. */
 class RolledBackMemberIT {
+    /** The time in which a quorum would elect a leader. */
+    private static final Duration ELECTION_TIME = Duration.ofSeconds(4);
+
+    private static final Duration UNDIALED_TIME = Duration.ofSeconds(10);
+
     @TempDir
     Path directory;
 
@@ -34,7 +44,8 @@ class RolledBackMemberIT {
             Member lagging = members.get(0);
             Member holder = members.get(1);
             Member rolledBack = members.get(2);
-            StaleData.copyData(rolledBack, older(rolledBack));
+            List<Long> ids = voterIds(holder);
+            takeSnapshot(rolledBack);
             writeAndAwaitReports(members, "early");
             lagging.kill();
             write(holder, "late");
@@ -43,69 +54,39 @@ class RolledBackMemberIT {
 
             lagging.launch();
             rolledBack.launch();
-            assertExitsAsStale(rolledBack);
+            StaleData.awaitRestriction(rolledBack);
+            StaleData.during(ELECTION_TIME, () -> List.of(lagging, rolledBack).forEach(StaleData::assertWaits));
 
-            holder.start();
-            lagging.awaitReady();
-            assertThat(read(lagging)).isEqualTo("late");
-
-            rolledBack.wipe();
-            Files.move(newer(rolledBack), rolledBack.spec().dataDir());
-            rolledBack.start();
-            assertThat(read(rolledBack)).isEqualTo("late");
+            holder.launch();
+            members.all().forEach(Member::awaitReady);
+            members.all().forEach(member -> assertThat(read(member)).isEqualTo("late"));
+            assertThat(voterIds(rolledBack)).isEqualTo(ids);
         }
     }
 
-    @Test
-    void repairsItselfWithAutoRepair() throws IOException {
-        try (Members members = StaleData.startWithAutoRepair(directory)) {
-            Member healthy = members.get(0);
+    /** Peers cannot dial the member, as with a stale DNS record, so they cannot tell it from a copy. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitsUntilItIsDialedAndCatchesUpWithoutRepair(boolean autoRepair) throws IOException {
+        try (Members members = autoRepair ? StaleData.startWithAutoRepair(directory) : Members.start(directory, 3)) {
             Member rolledBack = members.get(2);
-            long oldId = rolledBack.id();
-            StaleData.copyData(rolledBack, older(rolledBack));
+            List<Long> ids = voterIds(rolledBack);
+            takeSnapshot(rolledBack);
             writeAndAwaitReports(members, "new");
             rollBack(rolledBack);
+            rolledBack.gate().cut();
 
             rolledBack.launch();
-            Eventually.until("a new voter replaces the old one", () -> {
-                StaleData.restartAfterFatalError(rolledBack);
-                List<Long> ids = voterIds(healthy);
-                return ids.size() == 3 && !ids.contains(oldId);
-            });
+            StaleData.awaitRestriction(rolledBack);
+            StaleData.during(UNDIALED_TIME, () -> StaleData.assertWaits(rolledBack));
+            rolledBack.gate().heal();
 
+            rolledBack.awaitReady();
             assertThat(read(rolledBack)).isEqualTo("new");
-            assertThat(voterIds(healthy)).contains(rolledBack.id());
-            rolledBack.resume();
+            assertThat(voterIds(rolledBack)).isEqualTo(ids);
+            // The quorum now needs the member's vote.
+            members.others(rolledBack).getFirst().kill();
             members.requireEqualHashes(write(rolledBack, "later"));
-        }
-    }
-
-    @Test
-    void errorNamesProcedureIfAllMembersAreRolledBack() throws IOException {
-        try (Members members = Members.start(directory, 3)) {
-            for (Member member : members.all()) {
-                writeAndAwaitReports(members, "before the copy of " + member);
-                StaleData.copyData(member, older(member));
-            }
-            Member newest = members.get(2);
-            List<Member> stale = members.others(newest);
-            write(newest, "lost");
-            for (Member member : members.all()) {
-                rollBack(member);
-            }
-
-            members.all().forEach(Member::launch);
-            for (Member member : stale) {
-                assertExitsAsStale(member);
-                assertThat(member.node().logTail()).contains("Recover from quorum loss");
-            }
-
-            newest.kill();
-            newest.spec().flag("--force-new-cluster", "true");
-            newest.start();
-            assertThat(read(newest)).isEqualTo("before the copy of " + newest);
-            write(newest, "recovered");
-            assertThat(voterIds(newest)).hasSize(1);
         }
     }
 
@@ -114,7 +95,7 @@ class RolledBackMemberIT {
     void forgottenForceFlagHasNoEffectAfterRollback() throws IOException {
         try (Members members = Members.start(directory, 3)) {
             Member rolledBack = members.get(2);
-            StaleData.copyData(rolledBack, older(rolledBack));
+            takeSnapshot(rolledBack);
             writeAndAwaitReports(members, "new");
             List<Long> ids = voterIds(rolledBack);
             rollBack(rolledBack);
@@ -124,13 +105,12 @@ class RolledBackMemberIT {
                     "1 " + data.toRealPath() + " [" + rolledBack.gate().url() + "]");
             rolledBack.spec().flag("--force-new-cluster", "true");
 
-            rolledBack.launch();
+            rolledBack.start();
 
-            assertExitsAsStale(rolledBack);
             assertThat(rolledBack.timesLogged("--force-new-cluster has no effect"))
                     .isOne();
             assertThat(voterIds(members.get(0))).isEqualTo(ids);
-            assertThat(read(members.get(0))).isEqualTo("new");
+            assertThat(read(rolledBack)).isEqualTo("new");
         }
     }
 
@@ -139,7 +119,7 @@ class RolledBackMemberIT {
         try (Members members = Members.start(directory, 1)) {
             Member first = members.get(0);
             write(first, "old");
-            StaleData.copyData(first, older(first));
+            takeSnapshot(first);
             Member added = new Membership(members).add(false);
             added.start();
             members.joined(added);
@@ -154,20 +134,5 @@ class RolledBackMemberIT {
             first.start();
             assertThat(read(first)).isEqualTo("old");
         }
-    }
-
-    /** Kills a member, and replaces its data directory with the older copy. Keeps the newer directory. */
-    private void rollBack(Member member) throws IOException {
-        member.kill();
-        Files.move(member.spec().dataDir(), newer(member));
-        Files.move(older(member), member.spec().dataDir());
-    }
-
-    private Path older(Member member) {
-        return directory.resolve(member + ".older");
-    }
-
-    private Path newer(Member member) {
-        return directory.resolve(member + ".newer");
     }
 }

@@ -9,17 +9,26 @@ import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.StoppedProcess;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
-/** The steps that the tests of copied and rolled-back members share. Their clusters store one value, in one key. */
+/**
+ * The steps that the tests of copied, wiped and rolled-back members share. Their clusters store one value, in one key.
+ */
 final class StaleData {
     static final String ERROR = "is a copy or was rolled back";
+    static final String DIVERGED = "has diverged";
     static final String PEER_WARNING = "refused a peer";
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String KEY = "key";
+    private static final String RESTRICTED = "it serves nothing until it can catch up safely";
+    static final String READY = "ready to serve client requests";
+    private static final Duration REPEAT_INTERVAL = Duration.ofMillis(100);
     private static final int FATAL_EXIT = 3;
 
     private StaleData() {}
@@ -52,6 +61,31 @@ final class StaleData {
             copy.run("", Eventually.TIMEOUT).expectSuccess();
         }
         return target;
+    }
+
+    /** Copies the data directory of a member for a later {@link #rollBack}. */
+    static void takeSnapshot(Member member) {
+        copyData(member, snapshot(member));
+    }
+
+    /** Kills a member, and replaces its data directory with its snapshot. */
+    static void rollBack(Member member) throws IOException {
+        member.kill();
+        member.wipe();
+        Files.move(snapshot(member), member.spec().dataDir());
+    }
+
+    private static Path snapshot(Member member) {
+        return Path.of(member.spec().dataDir() + ".snapshot");
+    }
+
+    /** Repeats a step for as long as a fault lasts. */
+    static void during(Duration fault, Runnable step) {
+        long start = System.nanoTime();
+        while (System.nanoTime() - start < fault.toNanos()) {
+            step.run();
+            LockSupport.parkNanos(REPEAT_INTERVAL.toNanos());
+        }
     }
 
     /** Sets the value, with retries during an election, and returns the revision. */
@@ -104,6 +138,26 @@ final class StaleData {
         member.node().awaitEnd();
         assertThat(member.node().exitCode()).as(member.node().logTail()).isEqualTo(1);
         assertThat(log).anyMatch(line -> line.contains(ERROR) && !line.contains(PEER_WARNING));
+    }
+
+    /** Waits for the process to exit, and asserts that it has failed with the error and was never ready. */
+    static void assertExitsWithoutServing(Member member, String error) {
+        List<String> log = member.node().log().toEnd(Eventually.TIMEOUT);
+        member.node().awaitEnd();
+        assertThat(member.node().exitCode()).as(member.node().logTail()).isNotZero();
+        assertThat(member.node().logTail()).contains(error);
+        assertThat(log).noneMatch(line -> line.contains(READY));
+    }
+
+    /** Waits until the process has learned that its log is behind its floor. */
+    static void awaitRestriction(Member member) {
+        member.node().log().awaitLine(line -> line.contains(RESTRICTED), Eventually.TIMEOUT, "the restriction");
+    }
+
+    /** Asserts that the process runs, and has not begun to serve. */
+    static void assertWaits(Member member) {
+        assertThat(member.node().isAlive()).as(member.node().logTail()).isTrue();
+        assertThat(member.timesLogged(READY)).as(member.node().logTail()).isZero();
     }
 
     /** Restarts a member that has exited after a fatal error, as a service manager does. Fails after another exit. */
