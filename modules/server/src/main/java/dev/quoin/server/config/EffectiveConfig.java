@@ -52,6 +52,17 @@ public final class EffectiveConfig {
                 .collect(Collectors.joining());
     }
 
+    /** Returns the flags of the command line, with secrets hidden. */
+    public static List<String> commandLine(Settings settings) {
+        if (settings.file() != null) {
+            return List.of("--config-file=" + settings.file());
+        }
+        return settings.table().all().stream()
+                .filter(flag -> settings.origin(flag.name()).equals("flag"))
+                .map(flag -> "--" + flag.name() + "=" + shown(settings, flag, Map.of()))
+                .toList();
+    }
+
     private static String shown(Settings settings, Flag flag, Map<String, String> derived) {
         boolean given = settings.text(flag.name()) != null;
         String text = given

@@ -31,10 +31,9 @@ public final class EncryptionKeys {
                         "",
                         "File with the keys that encrypt the store and the log. Each line has an id and 32 bytes"
                                 + " in base64, the newest key first.")
-                .key(
+                .secret(
                         COMMAND,
                         ConfigType.TEXT,
-                        "",
                         "Command that prints the lines of encryption-key-file, instead of a file. It runs in /bin/sh"
                                 + " at startup.")
                 .key(
@@ -53,7 +52,7 @@ public final class EncryptionKeys {
      */
     public static Sealing read(ConfigValues values) {
         String file = values.text(FILE);
-        String command = values.text(COMMAND);
+        String command = values.optionalText(COMMAND).orElse("");
         if (file.isEmpty() && command.isEmpty()) {
             if (values.isGiven(ON) && values.flag(ON)) {
                 throw new ConfigException("--" + ON + " needs keys: give --" + FILE + " or --" + COMMAND);

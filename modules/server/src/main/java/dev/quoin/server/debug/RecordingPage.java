@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,6 +24,19 @@ final class RecordingPage implements PageHandler {
     private static final int DEFAULT_SECONDS = 10;
     private static final int MAX_SECONDS = 60;
     private static final long MAX_BYTES = 32 << 20;
+
+    /** The events that hold variables, properties or the command lines of this process or of others. */
+    private static final List<String> WITH_SECRETS = List.of(
+            "jdk.InitialEnvironmentVariable",
+            "jdk.InitialSystemProperty",
+            "jdk.InitialSecurityProperty",
+            "jdk.SecurityPropertyModification",
+            "jdk.JVMInformation",
+            "jdk.StringFlag",
+            "jdk.JavaAgent",
+            "jdk.NativeAgent",
+            "jdk.SystemProcess",
+            "jdk.ProcessStart");
 
     private final Agent agent;
     private final AtomicBoolean underWay = new AtomicBoolean();
@@ -64,6 +78,7 @@ final class RecordingPage implements PageHandler {
     private void record(int seconds, Consumer<Page> response) {
         try {
             Recording recording = new Recording(Configuration.getConfiguration("profile"));
+            WITH_SECRETS.forEach(recording::disable);
             recording.setMaxSize(MAX_BYTES);
             recording.start();
             agent.schedule(TimeUnit.SECONDS.toNanos(seconds), () -> response.accept(end(recording)));

@@ -3,23 +3,20 @@ package dev.quoin.server.debug;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.transport.Page;
 import dev.quoin.server.log.Json;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Builds the {@code /debug/vars} page, with the same keys as in etcd. */
 final class Variables {
     private Variables() {}
 
-    static Page page(ConsensusStatus status, long memberId) {
+    static Page page(List<String> flags, ConsensusStatus status, long memberId) {
         Map<String, Object> variables = new LinkedHashMap<>();
-        variables.put("cmdline", arguments());
+        variables.put(
+                "cmdline", Stream.concat(Stream.of("quoin"), flags.stream()).toList());
         variables.put("memstats", memory());
         variables.put("raft.status", consensus(status, memberId));
         StringBuilder out = new StringBuilder();
@@ -29,28 +26,6 @@ final class Variables {
                 "application/json; charset=utf-8",
                 Map.of(),
                 out.append('\n').toString());
-    }
-
-    /** Returns the operator's arguments, without the launcher's JVM options and main class. */
-    private static List<String> arguments() {
-        List<String> all = commandLine();
-        List<String> shown = new ArrayList<>(List.of("quoin"));
-        shown.addAll(all.subList(Math.min(all.size(), all.indexOf("--module") + 2), all.size()));
-        return shown;
-    }
-
-    /**
-     * Returns the arguments of this process, read from /proc if possible. On Linux, Java's own API returns no arguments
-     * if the command line exceeds 4 KiB, and the module path alone may be that long.
-     */
-    private static List<String> commandLine() {
-        try {
-            byte[] line = Files.readAllBytes(Path.of("/proc/self/cmdline"));
-            List<String> words = List.of(new String(line, StandardCharsets.UTF_8).split("\0", -1));
-            return words.subList(1, words.size() - 1);
-        } catch (IOException e) {
-            return ProcessHandle.current().info().arguments().map(List::of).orElse(List.of());
-        }
     }
 
     private static Map<String, Object> memory() {

@@ -47,6 +47,7 @@ import dev.quoin.server.audit.AuditLog;
 import dev.quoin.server.auth.Authenticators;
 import dev.quoin.server.config.AuditOptions;
 import dev.quoin.server.config.BackupKeys;
+import dev.quoin.server.config.EffectiveConfig;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.ListenUrls;
 import dev.quoin.server.config.NodeOptions;
@@ -423,6 +424,7 @@ final class NodeAssembly implements AutoCloseable {
         PageHandler metrics = new MetricsPage(
                 host.meters().exposition(), opened.add(host.startAgent("metrics", METRICS_INBOX, () -> {})));
         Pages debug = new DebugPages(
+                () -> EffectiveConfig.commandLine(settings),
                 node::consensus,
                 node.memberId(),
                 opened.add(host.startAgent("debug", METRICS_INBOX, () -> {})),

@@ -7,7 +7,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +33,27 @@ class ObservingIT {
             assertThat(get(node, "/debug/threads").statusCode()).isEqualTo(404);
             assertThat(get(node, "/debug/vars").statusCode()).isEqualTo(200);
             assertThat(get(node, "/debug/vars").body()).contains("\"cmdline\":[\"quoin\",\"--data-dir=");
+        }
+    }
+
+    @Test
+    void debugPagesShowNoSecret() throws Exception {
+        String key = Base64.getEncoder().encodeToString("k".repeat(32).getBytes(StandardCharsets.US_ASCII));
+        ProcessBuilder command = tree.command(
+                "--data-dir=" + directory.resolve("data"),
+                "--enable-pprof",
+                "--encryption-key-command",
+                "echo k1 " + key);
+        command.environment().put("AWS_SECRET_ACCESS_KEY", "marker-of-a-variable");
+        command.environment().put("QUOIN_JAVA_OPTS", "-Dpassword=marker-of-a-property");
+        try (RunningNode node = RunningNode.start(command)) {
+            for (String page : new String[] {"/debug/vars", "/debug/threads", "/debug/recording?seconds=1"}) {
+                HttpResponse<String> response = get(node, page);
+                assertThat(response.statusCode()).isEqualTo(200);
+                assertThat(Stream.of(key, "marker-of-a").filter(response.body()::contains))
+                        .as(page)
+                        .isEmpty();
+            }
         }
     }
 
