@@ -19,7 +19,6 @@ import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.lease.LeaseWrites;
-import dev.quoin.core.maintenance.CompactionRequests;
 import dev.quoin.core.propose.Envelope;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.store.KeyRange;
@@ -29,6 +28,7 @@ import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.Nesting;
 import dev.quoin.core.wire.PlainEncoding;
+import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.core.wire.WireException;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
@@ -214,7 +214,8 @@ public final class Operations {
             compacting.accept(upTo);
         }
         txn.compact(upTo);
-        if (CompactionRequests.allowsOrphanRemoval(request)) {
+        // The proposer sets the private field if all members can remove orphans.
+        if (PrivateFields.isIn(request)) {
             txn.allowOrphanRemoval();
         }
         return CompactionResponse.newBuilder()

@@ -22,9 +22,4 @@ public final class CompactionRequests {
                 .build()
                 .toByteArray();
     }
-
-    /** Returns true if a logged request has the field. */
-    public static boolean allowsOrphanRemoval(CompactionRequest request) {
-        return PrivateFields.isIn(request);
-    }
 }
