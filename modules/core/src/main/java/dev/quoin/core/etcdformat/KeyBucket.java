@@ -83,7 +83,7 @@ final class KeyBucket implements BucketSource {
     }
 
     private boolean measureVersions(VersionScan scan) {
-        for (long work = 0; work < STEP_BYTES; ) {
+        for (long work = 0; work < view.tuning().chunkBytes(STEP_BYTES); ) {
             if (!scan.next()) {
                 return true;
             }
@@ -102,7 +102,7 @@ final class KeyBucket implements BucketSource {
     }
 
     private boolean measureLog(KeyRows row) {
-        for (long work = 0; work < STEP_BYTES; work += ROW_BYTES) {
+        for (long work = 0; work < view.tuning().chunkBytes(STEP_BYTES); work += ROW_BYTES) {
             if (!row.next()) {
                 return true;
             }

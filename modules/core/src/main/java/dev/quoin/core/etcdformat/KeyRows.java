@@ -25,7 +25,7 @@ final class KeyRows implements Rows {
     /** True if the scan of the versions has {@linkplain VersionScan#isSkipped skipped} a key. */
     private final boolean skipsKeys;
 
-    private final RevisionChanges changes = new RevisionChanges();
+    private final RevisionChanges changes;
     /**
      * The revision to which a restore bumped the store. Reset to {@code NONE} once the row for it has been returned.
      */
@@ -40,6 +40,7 @@ final class KeyRows implements Rows {
     private long detachedAt;
 
     KeyRows(StoreView view, SequentialIndex sorted, DetachedVersions large, boolean skipsKeys) {
+        this.changes = new RevisionChanges(view.tuning());
         this.skipsKeys = skipsKeys;
         this.compactedDone = view.compactedDone();
         this.sorted = sorted;

@@ -86,7 +86,7 @@ public final class RangeRead implements AutoCloseable {
             return true;
         }
         RangeRecords source = records();
-        if (!source.advance(new RangeRecords.Step(slice(keys), bytes, !counting), this::append)) {
+        if (!source.advance(new RangeRecords.Step(slice(keys), sliceBytes(bytes), !counting), this::append)) {
             return false;
         }
         count = source.count();
@@ -101,6 +101,11 @@ public final class RangeRead implements AutoCloseable {
     private int slice(int keys) {
         int limit = view.tuning().sliceKeys();
         return limit < SLICE_KEYS ? Math.min(keys, limit) : keys;
+    }
+
+    private long sliceBytes(long bytes) {
+        int limit = view.tuning().chunkBytes();
+        return limit < SLICE_BYTES ? Math.min(bytes, limit) : bytes;
     }
 
     private RangeRecords records() {
@@ -163,7 +168,8 @@ public final class RangeRead implements AutoCloseable {
 
     private ResponseChunks out(int firstRecord) {
         if (out == null) {
-            out = new ResponseChunks(allocator, firstRecord + FRAME);
+            out = new ResponseChunks(
+                    allocator, firstRecord + FRAME, view.tuning().chunkBytes(ResponseChunks.LARGEST));
             ByteBuffer encoded = ByteBuffer.allocate(header.size());
             header.writeTo(encoded);
             out.message(HEADER, encoded.flip());
@@ -188,7 +194,7 @@ public final class RangeRead implements AutoCloseable {
      * @return true if none remain
      */
     public boolean readMeasured(int keys, long bytes, Consumer<ByteBuffer> sink) {
-        return records().advance(new RangeRecords.Step(slice(keys), bytes, false), sink);
+        return records().advance(new RangeRecords.Step(slice(keys), sliceBytes(bytes), false), sink);
     }
 
     /** Closes the cursors until the next step. */

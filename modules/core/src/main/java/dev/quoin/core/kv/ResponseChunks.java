@@ -16,6 +16,7 @@ public final class ResponseChunks {
     public static final int LARGEST = 256 << 10;
 
     private final IntFunction<ByteBuffer> allocator;
+    private final int largest;
     private final List<ByteBuffer> full = new ArrayList<>(1);
     private ByteBuffer current;
     private int nextSize;
@@ -26,9 +27,15 @@ public final class ResponseChunks {
      * response.
      */
     public ResponseChunks(IntFunction<ByteBuffer> allocator, int expected) {
+        this(allocator, expected, LARGEST);
+    }
+
+    /** Creates a response whose chunks grow up to the size {@code largest}. */
+    ResponseChunks(IntFunction<ByteBuffer> allocator, int expected, int largest) {
+        this.largest = largest;
         this.allocator = allocator;
-        this.current = allocator.apply(Math.min(expected, LARGEST));
-        this.nextSize = Math.clamp(expected, FIRST, LARGEST);
+        this.current = allocator.apply(Math.min(expected, largest));
+        this.nextSize = Math.min(Math.max(expected, FIRST), largest);
     }
 
     /** Returns a capacity that usually holds records like this one, until they have reached {@code bytes}. */
@@ -46,7 +53,7 @@ public final class ResponseChunks {
     /** Writes the tag and length of a field. The caller must then {@link #append} {@code length} bytes of content. */
     public void begin(int field, int length) {
         int whole = Wire.lengthFieldSize(field, length);
-        ensure(whole <= LARGEST ? whole : whole - length);
+        ensure(whole <= largest ? whole : whole - length);
         Wire.putVarint(current, Wire.tag(field, Wire.LENGTH));
         Wire.putVarint(current, length);
     }
@@ -74,7 +81,7 @@ public final class ResponseChunks {
     private void ensure(int needed) {
         if (current.remaining() < needed) {
             seal();
-            nextSize = Math.min(nextSize * 2, LARGEST);
+            nextSize = Math.min(nextSize * 2, largest);
             current = allocator.apply(Math.max(needed, nextSize));
         }
     }

@@ -73,7 +73,8 @@ final class ScannedRecords implements RangeRecords {
     }
 
     private boolean wantsAnother() {
-        return !ended && (taken < limit || (count < 0 && countedBytes < COUNTED_BYTES));
+        return !ended
+                && (taken < limit || (count < 0 && countedBytes < view.tuning().chunkBytes(COUNTED_BYTES)));
     }
 
     private void scanOn(Step step, Consumer<ByteBuffer> sink) {

@@ -87,7 +87,7 @@ public final class CheckpointGuard implements LeaseProposals {
         LeaseCheckpointRequest.Builder request = LeaseCheckpointRequest.newBuilder();
         byte[] next;
         try (StoreView view = member.store().openView()) {
-            next = LeaseTable.forSome(view.backend(), from, LEASES_PER_STEP, row -> {
+            next = LeaseTable.forSome(view.backend(), from, view.tuning().chunkRows(LEASES_PER_STEP), row -> {
                 if (row.remainingSeconds() > 0) {
                     request.addCheckpoints(LeaseCheckpoint.newBuilder().setID(row.id()));
                 }

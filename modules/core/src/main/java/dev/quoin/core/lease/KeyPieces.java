@@ -35,7 +35,8 @@ final class KeyPieces implements PacedStream.ChunkSource {
     @Override
     public boolean send(int chunkBytes) {
         while (left > 0 && call.isReady()) {
-            List<byte[]> keys = LeaseKeys.chunk(view.backend(), lease, from, CHUNK_BYTES);
+            List<byte[]> keys =
+                    LeaseKeys.chunk(view.backend(), lease, from, view.tuning().chunkBytes(CHUNK_BYTES));
             ResponseChunks piece = new ResponseChunks(call::allocate, (int) Math.min(left, ResponseChunks.LARGEST));
             keys.forEach(key -> piece.message(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, ByteBuffer.wrap(key)));
             from = Keys.after(keys.getLast());

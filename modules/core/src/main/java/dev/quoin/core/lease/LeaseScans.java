@@ -161,10 +161,11 @@ public final class LeaseScans {
         boolean isStreamed = false;
         try {
             long bytes = checkedKeyBytes(call, view, time, permission);
-            if (bytes > MAX_BUFFERED_BYTES && !view.holdForClient(store.clientViews())) {
+            boolean isLarge = bytes > store.tuning().chunkBytes(MAX_BUFFERED_BYTES);
+            if (isLarge && !view.holdForClient(store.clientViews())) {
                 return false;
             }
-            isStreamed = bytes > MAX_BUFFERED_BYTES && stream(call, view, time, bytes);
+            isStreamed = isLarge && stream(call, view, time, bytes);
             if (!isStreamed) {
                 sendWithKeys(call, view, time, permission);
             }
@@ -275,7 +276,7 @@ public final class LeaseScans {
         int[] bytes = {0};
         return LeaseKeys.forEach(view.backend(), id, key -> {
             bytes[0] += Wire.lengthFieldSize(LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER, key.length);
-            return bytes[0] <= MAX_LOOP_BYTES;
+            return bytes[0] <= view.tuning().chunkBytes(MAX_LOOP_BYTES);
         });
     }
 
@@ -330,7 +331,7 @@ public final class LeaseScans {
         }
 
         void flushIfFull() {
-            if (buffer.size() >= CHUNK_BYTES) {
+            if (buffer.size() >= store.tuning().chunkBytes(CHUNK_BYTES)) {
                 flush();
                 requireWanted(call);
             }

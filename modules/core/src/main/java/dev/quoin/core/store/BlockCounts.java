@@ -5,6 +5,7 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.store.KnownBlocks.Block;
+import dev.quoin.core.tuning.Tuning;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ final class BlockCounts {
         this.txn = txn;
         this.maxKeys = maxKeys;
         this.known = known;
+    }
+
+    /** Returns the number of keys above which a block is split. Each half must have a key. */
+    static int maxKeys(Tuning tuning) {
+        return Math.max(2, tuning.chunkRows(MAX_KEYS));
     }
 
     /**

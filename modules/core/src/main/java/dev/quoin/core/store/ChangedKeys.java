@@ -17,6 +17,8 @@ final class ChangedKeys implements AutoCloseable {
 
     private final KeyRange range;
     private final long revision;
+    private final int rowsPerTurn;
+    private final int maxBytes;
     private final NavigableMap<byte[], Long> versions = new TreeMap<>(Arrays::compareUnsigned);
     private @Nullable Cursor log;
     private boolean on;
@@ -25,6 +27,8 @@ final class ChangedKeys implements AutoCloseable {
     ChangedKeys(StoreView view, KeyRange range, long revision) {
         this.range = range;
         this.revision = revision;
+        rowsPerTurn = view.tuning().chunkRows(ROWS_PER_TURN);
+        maxBytes = view.tuning().chunkBytes(MAX_BYTES);
         log = view.logAfter(revision);
     }
 
@@ -32,10 +36,10 @@ final class ChangedKeys implements AutoCloseable {
     boolean advance() {
         Cursor rows = log;
         if (rows == null) {
-            return bytes <= MAX_BYTES;
+            return bytes <= maxBytes;
         }
         on = on || rows.first();
-        for (int seen = 0; on && seen < ROWS_PER_TURN && bytes <= MAX_BYTES; seen++, on = rows.next()) {
+        for (int seen = 0; on && seen < rowsPerTurn && bytes <= maxBytes; seen++, on = rows.next()) {
             LogRow row = LogRow.read(rows.key(), rows.value());
             if (row.previous() <= revision
                     && range.contains(row.key())
@@ -43,13 +47,13 @@ final class ChangedKeys implements AutoCloseable {
                 bytes += BYTES_PER_ENTRY + row.key().length;
             }
         }
-        if (bytes > MAX_BYTES) {
+        if (bytes > maxBytes) {
             versions.clear();
         } else if (on) {
             return false;
         }
         close();
-        return bytes <= MAX_BYTES;
+        return bytes <= maxBytes;
     }
 
     /**

@@ -32,6 +32,7 @@ public final class Compaction {
 
     private final Store store;
     private final int rowsPerStep;
+    private final int bytesPerStep;
     private final Clock clock;
     private long stepBegan;
     private long stepNanos;
@@ -63,6 +64,7 @@ public final class Compaction {
     public Compaction(Store store, int rowsPerStep, Clock clock) {
         this.store = store;
         this.rowsPerStep = rowsPerStep;
+        this.bytesPerStep = store.tuning().chunkBytes(KEY_BYTES_PER_STEP);
         this.clock = clock;
         restart();
     }
@@ -150,7 +152,7 @@ public final class Compaction {
         private boolean scanLog(WriteTxn txn, long maxRows) {
             try (Cursor rows = txn.cursor(Tables.LOG, position, LogRow.lowerBound(upTo + 1))) {
                 boolean on = rows.first();
-                for (int keyBytes = 0; on && lastRows < maxRows && keyBytes < KEY_BYTES_PER_STEP; lastRows++) {
+                for (int keyBytes = 0; on && lastRows < maxRows && keyBytes < bytesPerStep; lastRows++) {
                     LogRow row = LogRow.read(rows.key(), rows.value());
                     keyBytes += row.key().length;
                     position = Keys.after(Keys.copy(rows.key()));
@@ -168,7 +170,7 @@ public final class Compaction {
             boolean on;
             try (Cursor rows = txn.cursor(Tables.HISTORY, historyPosition.length == 0 ? null : historyPosition, null)) {
                 on = rows.first();
-                for (long bytes = 0; on && lastRows < maxRows && bytes < KEY_BYTES_PER_STEP; lastRows++) {
+                for (long bytes = 0; on && lastRows < maxRows && bytes < bytesPerStep; lastRows++) {
                     byte[] row = Keys.copy(rows.key());
                     byte[] key = HistoryKey.userKey(ByteBuffer.wrap(row));
                     bytes += row.length + rows.value().remaining();

@@ -65,7 +65,7 @@ public final class DeletionSize {
     /** Measures some more keys, and returns true if none remain. */
     public boolean measureSlice(StoreView view) {
         keyCopies = KEY_COPIES + (view.hasIndex() ? 1 : 0);
-        long end = bytes + SLICE_BYTES;
+        long end = bytes + view.tuning().chunkBytes(SLICE_BYTES);
         while (bytes < end && !isComplete()) {
             if (ranges.isEmpty()) {
                 addLeaseKeys(view);
@@ -78,7 +78,8 @@ public final class DeletionSize {
     }
 
     private void addLeaseKeys(StoreView view) {
-        List<byte[]> chunk = LeaseKeys.chunk(view.backend(), lease, leaseFrom, LEASE_CHUNK_BYTES);
+        List<byte[]> chunk =
+                LeaseKeys.chunk(view.backend(), lease, leaseFrom, view.tuning().chunkBytes(LEASE_CHUNK_BYTES));
         chunk.forEach(key -> ranges.add(KeyRange.of(key, Keys.EMPTY)));
         leaseHasMore = !chunk.isEmpty();
         if (leaseHasMore) {

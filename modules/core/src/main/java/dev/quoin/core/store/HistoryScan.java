@@ -44,7 +44,7 @@ final class HistoryScan implements KeyScan {
     }
 
     private boolean mayVisit(byte[] key) {
-        if (++passed % KEYS_PER_TURN == 0 && changed.advance()) {
+        if (++passed % view.tuning().chunkRows(KEYS_PER_TURN) == 0 && changed.advance()) {
             stoppedAt = key;
         }
         return stoppedAt == null;

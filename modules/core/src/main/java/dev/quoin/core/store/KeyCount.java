@@ -31,7 +31,7 @@ final class KeyCount {
      */
     private static long inPast(StoreView view, KeyRange range, long revision) {
         try (Correction correction = new Correction(view, range, revision)) {
-            if (correction.advance(BlockCounts.MAX_KEYS)) {
+            if (correction.advance(BlockCounts.maxKeys(view.tuning()))) {
                 return correction.count();
             }
             PageCounts.Count earlier = view.enclosingCount(range, revision);

@@ -157,7 +157,7 @@ public final class KeyHash {
     private void addAll(SequentialIndex parts) {
         crc.append(ByteBuffer.wrap(BUCKET));
         try (Cursor rows = view.backend().sweep(Tables.LOG, null, LogRow.lowerBound(revision + 1));
-                RevisionChanges changes = new RevisionChanges()) {
+                RevisionChanges changes = new RevisionChanges(view.tuning())) {
             boolean on = rows.first();
             while (on) {
                 addBumpBefore(LogRow.revision(rows.key()));

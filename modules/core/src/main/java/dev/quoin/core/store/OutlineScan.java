@@ -28,7 +28,7 @@ final class OutlineScan implements KeyScan {
     private boolean isInIndex;
 
     /** Doubles after each return from the index, so that the moves cost less than the reading between them. */
-    private long switchBytes = SWITCH_BYTES;
+    private long switchBytes;
 
     /** The index may take as many steps as it has saved. It has ended early if this is negative. */
     private long steps;
@@ -47,6 +47,7 @@ final class OutlineScan implements KeyScan {
         this.revision = revision;
         this.descending = descending;
         this.once = once;
+        this.switchBytes = view.tuning().chunkBytes(SWITCH_BYTES);
         this.scan = view.scan(range, revision, descending, once);
     }
 

@@ -2,6 +2,7 @@ package dev.quoin.core.store;
 
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.core.tuning.Tuning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class RevisionChanges implements AutoCloseable {
     private static final Comparator<Run> BY_POSITION = Comparator.comparingInt(run -> run.sub);
 
     private final List<Run> runs = new ArrayList<>();
+    private final int bufferBytes;
     private long revision;
 
     /**
@@ -61,9 +63,14 @@ public final class RevisionChanges implements AutoCloseable {
         }
     }
 
+    /** Creates an iteration that has no changes until a revision is {@linkplain #load loaded}. */
+    public RevisionChanges(Tuning tuning) {
+        bufferBytes = tuning.chunkBytes(BUFFER_BYTES);
+    }
+
     /** Prepares to iterate over the changes that a revision made within a key range. */
     public static RevisionChanges of(StoreView view, long revision, KeyRange range) {
-        RevisionChanges changes = new RevisionChanges();
+        RevisionChanges changes = new RevisionChanges(view.tuning());
         byte[] to = range.to();
         try (Cursor rows = view.backend()
                 .sweep(
@@ -93,7 +100,7 @@ public final class RevisionChanges implements AutoCloseable {
         do {
             LogRow row = LogRow.read(rows.key(), rows.value());
             bytes += ROW_OVERHEAD + rows.key().remaining() + rows.value().remaining();
-            boolean buffer = bytes <= BUFFER_BYTES;
+            boolean buffer = bytes <= bufferBytes;
             for (Change change : row.changes()) {
                 if (change.kind() != Change.Kind.LAST) {
                     runs.add(new Run(change, buffer));

@@ -87,7 +87,7 @@ public final class Store {
         this.clientViews = new ClientViews(backend);
         this.blocks = new KnownBlocks(tuning.knownBlocks());
         this.tuning = tuning;
-        this.index = new VersionIndex(tuning.indexAboveBytes(), tuning.stepRows());
+        this.index = new VersionIndex(tuning);
         this.scratch = Scratch.inMemory(tuning.sortBytes());
     }
 

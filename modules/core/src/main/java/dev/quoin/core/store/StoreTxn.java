@@ -2,6 +2,7 @@ package dev.quoin.core.store;
 
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.response.RequestException;
+import dev.quoin.core.tuning.Tuning;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,6 +30,7 @@ public final class StoreTxn extends StoreView {
     private final Store store;
     private final KnownBlocks blocks;
     private final int partBytes;
+    private final int chunkBytes;
     private final Listener listener;
 
     private WriteTxn txn;
@@ -83,9 +85,10 @@ public final class StoreTxn extends StoreView {
         this.store = store;
         this.blocks = blocks;
         this.partBytes = partBytes;
+        this.chunkBytes = store.tuning().chunkBytes(CHUNK_BYTES);
         this.listener = listener;
         this.txn = txn;
-        this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+        this.counts = new BlockCounts(txn, BlockCounts.maxKeys(store.tuning()), blocks);
         this.rows = new KeyRows(txn, counts, store.prefixes());
         this.current = store.revision();
         this.compacted = store.compacted();
@@ -102,6 +105,11 @@ public final class StoreTxn extends StoreView {
     @Override
     public long compacted() {
         return compacted;
+    }
+
+    @Override
+    public Tuning tuning() {
+        return store.tuning();
     }
 
     @Override
@@ -198,7 +206,7 @@ public final class StoreTxn extends StoreView {
     /** Copies the first records of a range, and returns true if more may follow. */
     private boolean readChunk(KeyRange range, List<byte[]> records) {
         try (KeyScan scan = scan(range, revision())) {
-            for (long bytes = 0; bytes < CHUNK_BYTES; bytes += records.getLast().length) {
+            for (long bytes = 0; bytes < chunkBytes; bytes += records.getLast().length) {
                 if (!scan.next()) {
                     return false;
                 }
@@ -210,10 +218,10 @@ public final class StoreTxn extends StoreView {
 
     /** Deletes the keys that are attached to a lease, in ascending order. */
     public void deleteKeysOf(long lease) {
-        List<byte[]> keys = LeaseKeys.chunk(txn, lease, Keys.EMPTY, CHUNK_BYTES);
+        List<byte[]> keys = LeaseKeys.chunk(txn, lease, Keys.EMPTY, chunkBytes);
         while (!keys.isEmpty()) {
             keys.forEach(this::delete);
-            keys = LeaseKeys.chunk(txn, lease, Keys.after(keys.getLast()), CHUNK_BYTES);
+            keys = LeaseKeys.chunk(txn, lease, Keys.after(keys.getLast()), chunkBytes);
         }
     }
 
@@ -276,7 +284,7 @@ public final class StoreTxn extends StoreView {
         long index = Math.max(appliedIndex, store.backend().appliedIndex());
         List<RevisionEvents> earlier = store.commitPart(this, index);
         txn = store.backend().begin();
-        counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+        counts = new BlockCounts(txn, BlockCounts.maxKeys(store.tuning()), blocks);
         rows.continueIn(txn, counts);
         if (isFirstPart) {
             listener.firstPartCommitted(earlier, index);

@@ -68,7 +68,7 @@ public class StoreView implements AutoCloseable {
     }
 
     /** Returns the store's settings. */
-    public final Tuning tuning() {
+    public Tuning tuning() {
         return store == null ? Tuning.DEFAULT : store.tuning();
     }
 

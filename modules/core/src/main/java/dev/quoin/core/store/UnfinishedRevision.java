@@ -63,7 +63,7 @@ final class UnfinishedRevision {
         boolean more = true;
         while (more) {
             try (WriteTxn txn = backend.begin()) {
-                BlockCounts counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
+                BlockCounts counts = new BlockCounts(txn, BlockCounts.maxKeys(tuning), blocks);
                 try (Cursor rows = txn.cursor(Tables.LOG, position, null)) {
                     more = rows.first();
                     for (long bytes = 0; more && bytes <= tuning.partBytes(); more = rows.next()) {

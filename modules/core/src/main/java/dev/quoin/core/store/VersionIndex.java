@@ -4,6 +4,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.tuning.Tuning;
 import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,15 +47,17 @@ final class VersionIndex {
 
     private final long aboveBytes;
     private final int stepRows;
+    private final int stepBytes;
     private final KvRecord fields = new KvRecord();
     private volatile State state = State.ABSENT;
     private volatile long surveyAboveBytes;
     private byte[] position = Keys.EMPTY;
 
-    /** Creates an absent index for a store that exceeds {@code aboveBytes}, or for none if that is 0. */
-    VersionIndex(long aboveBytes, int stepRows) {
-        this.stepRows = stepRows;
-        this.aboveBytes = aboveBytes;
+    /** Creates an absent index. */
+    VersionIndex(Tuning tuning) {
+        this.stepRows = tuning.stepRows();
+        this.stepBytes = tuning.chunkBytes(STEP_BYTES);
+        this.aboveBytes = tuning.indexAboveBytes();
     }
 
     void load(ReadView view) {
@@ -231,7 +234,7 @@ final class VersionIndex {
         StoreMeta.INDEXED.delete(txn);
         try (Cursor rows = view.sweep(table, position.length == 0 ? null : position, null)) {
             boolean on = rows.first();
-            for (int seen = 0, bytes = 0; on && seen < stepRows && bytes < STEP_BYTES; seen++, on = rows.next()) {
+            for (int seen = 0, bytes = 0; on && seen < stepRows && bytes < stepBytes; seen++, on = rows.next()) {
                 byte[] row = Keys.copy(rows.key());
                 ByteBuffer value = rows.value();
                 bytes += row.length + value.remaining();

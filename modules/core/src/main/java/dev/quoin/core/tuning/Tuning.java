@@ -41,6 +41,9 @@ import dev.quoin.api.host.Knobs;
  *     revocations per tick and the leases per checkpoint request
  * @param watchTurn the streams per turn of the watch hub. It also caps the watches and applied batches per turn
  * @param watchRevisions the upper limit for the revisions that watches keep in memory or read in one catch-up turn
+ * @param chunkBytes the upper limit for every other size in bytes at which the core splits its work; see
+ *     {@link #chunkBytes(int)}
+ * @param chunkRows the upper limit for every other number of rows or keys at which the core splits its work
  */
 public record Tuning(
         int knownBlocks,
@@ -60,7 +63,9 @@ public record Tuning(
         int sliceKeys,
         int leaseBatch,
         int watchTurn,
-        int watchRevisions) {
+        int watchRevisions,
+        int chunkBytes,
+        int chunkRows) {
     /** The default values, for tools that have no host to read them from. */
     public static final Tuning DEFAULT = of((name, defaultValue) -> defaultValue);
 
@@ -84,6 +89,21 @@ public record Tuning(
                 Math.max(1, knobs.number("core.slice-keys", 4096)),
                 Math.max(1, knobs.number("core.lease-batch", 5000)),
                 Math.max(1, knobs.number("core.watch-turn", 1024)),
-                Math.max(1, knobs.number("core.watch-revisions", 8192)));
+                Math.max(1, knobs.number("core.watch-revisions", 8192)),
+                Math.max(1, knobs.number("core.chunk-bytes", 1 << 20)),
+                Math.max(1, knobs.number("core.chunk-rows", 4096)));
+    }
+
+    /**
+     * Returns the size to use for a chunk whose usual size is at most 1 MiB. A fixed chunk size must pass through this
+     * method or {@link #chunkRows(int)}, because the simulator's data is too small to cross it otherwise.
+     */
+    public int chunkBytes(int usual) {
+        return Math.min(usual, chunkBytes);
+    }
+
+    /** Returns the number of rows to use for a chunk that usually has at most 4,096. */
+    public int chunkRows(int usual) {
+        return Math.min(usual, chunkRows);
     }
 }

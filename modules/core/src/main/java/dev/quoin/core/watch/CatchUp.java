@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * parked and keep their position. Used by the hub.
  */
 final class CatchUp {
-    /** The maximum number of queued watches examined per turn. */
-    private static final int EXAMINED = 4096;
+    /** The maximum number of queued watches examined per turn, as a multiple of the size of a batch. */
+    private static final int EXAMINED_BATCHES = 4;
     /** With at most this many ranges, testing a key against each range is cheaper than an index lookup. */
     private static final int FEW = 8;
 
@@ -148,7 +148,7 @@ final class CatchUp {
     /** Returns the next batch of queued watches, or null if none can proceed. */
     private @Nullable CatchUpBatch gather(ArrayDeque<Watcher> queue) {
         CatchUpBatch batch = null;
-        for (int left = Math.min(queue.size(), EXAMINED); left > 0; left--) {
+        for (int left = Math.min(queue.size(), EXAMINED_BATCHES * limits.catchUpWatches()); left > 0; left--) {
             Watcher watcher = queue.remove();
             if (watcher.state != Watcher.State.QUEUED) {
                 continue;

@@ -74,7 +74,7 @@ final class Delivery {
         if (known == null) {
             known = new ArrayList<>(1);
             for (int at = 0; at < size; at = known.getLast().to()) {
-                known.add(chunk(at, endOfChunk(at, responseBytes), buffers));
+                known.add(chunk(at, endOfChunk(at, responseBytes), responseBytes, buffers));
             }
             chunks = known;
         }
@@ -96,14 +96,15 @@ final class Delivery {
     }
 
     /** Returns a subrange of the events as one chunk. */
-    EventChunk chunk(int begin, int end, SharedBuffers buffers) {
+    EventChunk chunk(int begin, int end, long responseBytes, SharedBuffers buffers) {
         List<ByteBuffer> parts = new ArrayList<>(1);
         long bytes = 0;
         for (int i = begin; i < end; i++) {
             bytes += encoded(i).length;
         }
+        long gathered = Math.min(GATHERED, responseBytes);
         // The transports charge each watcher for the small parts of a large response, but only once for a large part.
-        int shortBelow = bytes < 2 * GATHERED ? SHARED_FROM : GATHERED;
+        long shortBelow = bytes < 2 * gathered ? Math.min(SHARED_FROM, gathered) : gathered;
         int at = begin;
         while (at < end) {
             int length = encoded(at).length;
@@ -111,7 +112,7 @@ final class Delivery {
             while (next < end
                     && encoded(at).length < shortBelow
                     && encoded(next).length < shortBelow
-                    && length < GATHERED) {
+                    && length < gathered) {
                 length += encoded(next++).length;
             }
             parts.add(buffers.share(next == at + 1 ? ByteBuffer.wrap(encoded(at)) : gathered(at, next, length)));

@@ -81,15 +81,15 @@ final class EventResponses {
                 size += delivery.encoded(end++).length;
             }
             WireBuffer before = responses.beforeEvents(watcher.id(), revision, end < chunk.to());
-            sendOne(watcher, before, delivery.chunk(begin, end, buffers));
+            sendOne(watcher, before, delivery.chunk(begin, end, limits.responseBytes(), buffers));
             begin = end;
         }
     }
 
-    private static void sendOne(Watcher watcher, WireBuffer before, Delivery.EventChunk chunk) {
+    private void sendOne(Watcher watcher, WireBuffer before, Delivery.EventChunk chunk) {
         Call call = watcher.stream().call();
         List<ByteBuffer> events = chunk.parts();
-        boolean copied = events.size() == 1 && chunk.bytes() < COPIED;
+        boolean copied = events.size() == 1 && chunk.bytes() < Math.min(COPIED, limits.responseBytes());
         ByteBuffer first = call.allocate(before.size() + (copied ? (int) chunk.bytes() : 0));
         before.writeTo(first);
         if (copied) {
