@@ -211,6 +211,18 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    /**
+     * Runs a task, possibly more than once, while this member waits for its peers after a rollback. A member that
+     * already serves clients must then stop, and may start again.
+     *
+     * @param task must not block
+     */
+    public void whenRestricted(Runnable task) {
+        if (cluster.rollbacks != null) {
+            cluster.rollbacks.whenRestricted(task);
+        }
+    }
+
     /** The verdict that this member's data directory must not be used. */
     public record Refusal(String reason, boolean isAtOwnAddress) {}
 

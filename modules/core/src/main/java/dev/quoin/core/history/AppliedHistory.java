@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps a running checksum of the applied entries, and the spans of their latest terms. Both are stored with the state,
  * so a snapshot carries them. See docs/internals/copies.md.
  *
- * <p>Invariant: every fact describes the entries of the current state. If the stored rows end at another index than the
- * state does, they are discarded and the checksum starts again.
+ * <p>Invariant: every fact describes the entries of the current state. If the state has moved beyond the stored rows,
+ * as after a crash within a large request, their spans still hold but the checksum starts again.
  *
  * <p>The apply thread updates this object. Any thread may call {@link #summary}.
  */
@@ -84,16 +84,30 @@ public final class AppliedHistory {
         long storedStart = checksum.getLong();
         long storedSum = checksum.getLong();
         TermSpan span = TermSpan.read(checksum);
+        if (span.lastIndex() > appliedIndex || (span.lastIndex() < appliedIndex && span.term() > appliedTerm)) {
+            return;
+        }
+        ByteBuffer terms = fields(state.get(Tables.META, TERMS_ROW));
+        while (terms != null && terms.remaining() >= TermSpan.BYTES) {
+            earlierTerms.add(TermSpan.read(terms));
+        }
         if (span.lastIndex() == appliedIndex) {
             start = storedStart;
             sum = storedSum;
             current = span;
-            ByteBuffer terms = fields(state.get(Tables.META, TERMS_ROW));
-            while (terms != null && terms.remaining() >= TermSpan.BYTES) {
-                earlierTerms.add(TermSpan.read(terms));
-            }
             hasUnwrittenTerms = false;
+        } else {
+            end(span);
         }
+    }
+
+    @GuardedBy("this")
+    private void end(TermSpan span) {
+        if (earlierTerms.size() == KEPT_TERMS) {
+            earlierTerms.removeFirst();
+        }
+        earlierTerms.add(span);
+        hasUnwrittenTerms = true;
     }
 
     /** Returns the bytes after the version, or null if the row is missing or has another version. */
@@ -142,11 +156,7 @@ public final class AppliedHistory {
             start = index - 1;
             span = new TermSpan(term, index, index, startsAtOrigin ? TermSpan.NO_REQUEST : TermSpan.UNKNOWN, 0);
         } else if (span.term() != term) {
-            if (earlierTerms.size() == KEPT_TERMS) {
-                earlierTerms.removeFirst();
-            }
-            earlierTerms.add(span);
-            hasUnwrittenTerms = true;
+            end(span);
             span = new TermSpan(term, index, index, TermSpan.NO_REQUEST, 0);
         }
         current = span.with(index, content != NO_CONTENT, hash);
@@ -191,10 +201,10 @@ public final class AppliedHistory {
 
     /** Returns all facts. Two members that are N entries apart have a common checksum at most 2N entries back. */
     public synchronized HistorySummary summary() {
-        if (current == null) {
-            return HistorySummary.EMPTY;
-        }
         List<TermSpan> terms = new ArrayList<>(earlierTerms);
+        if (current == null) {
+            return new HistorySummary(0, terms, new TreeMap<>());
+        }
         terms.add(current);
         NavigableMap<Long, Long> checksums = new TreeMap<>();
         for (int slot = 0; slot < SLOTS; slot++) {

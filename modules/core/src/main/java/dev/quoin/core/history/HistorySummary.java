@@ -44,16 +44,6 @@ public final class HistorySummary {
         return terms.stream().anyMatch(span::contradicts);
     }
 
-    /** Returns true if the latest terms show where this history left the other one, and hold no request from there. */
-    public boolean hasNoRequestSinceForkFrom(HistorySummary other) {
-        List<TermSpan> latest = latestTerms();
-        List<TermSpan> forked =
-                latest.stream().dropWhile(span -> !other.contradicts(span)).toList();
-        return !forked.isEmpty()
-                && forked.size() < latest.size()
-                && forked.stream().allMatch(span -> span.requestIndex() == TermSpan.NO_REQUEST);
-    }
-
     /** Checksums with different starts differ by a constant, which the first common index reveals. */
     private boolean hasOtherChecksum(HistorySummary other) {
         Long offset = start == other.start ? Long.valueOf(0) : null;

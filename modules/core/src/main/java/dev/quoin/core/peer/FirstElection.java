@@ -24,7 +24,7 @@ final class FirstElection {
     @GuardedBy("this")
     private boolean isOver;
 
-    private record Candidate(long processId, long greetedAt, ElectionLimit log) {}
+    private record Candidate(long greetedAt, ElectionLimit log) {}
 
     FirstElection(RestrictedFollower follower, long electionNanos) {
         this.follower = follower;
@@ -33,9 +33,9 @@ final class FirstElection {
 
     synchronized void greeted(long voter, Greeting peer, ConsensusStatus status, long now) {
         Candidate known = candidates.get(voter);
-        if (!isOver && (known == null || known.processId != peer.processId())) {
+        if (!isOver) {
             ElectionLimit log = new ElectionLimit(peer.lastIndex(), peer.lastTerm(), 0);
-            candidates.put(voter, new Candidate(peer.processId(), now, log));
+            candidates.put(voter, new Candidate(known == null ? now : known.greetedAt, log));
             update(status, now);
         }
     }

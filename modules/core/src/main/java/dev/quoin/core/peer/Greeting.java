@@ -26,7 +26,9 @@ record Greeting(Set<Flag> flags, Claim claim, long lastIndex, long lastTerm, Log
         /** The sender knows that it was rolled back, and is a {@link RestrictedFollower}. */
         RESTRICTED(8),
         /** The greeting has a history, and the sender takes a {@link PeerReport}. */
-        COMPARES(16);
+        COMPARES(16),
+        /** The sender has yet to apply committed entries of its log, so its history may end before a fork. */
+        REPLAYING(32);
 
         private final int bit;
 

@@ -24,35 +24,23 @@ final class HistoryComparison {
     private final long directoryId;
     private final long processId;
 
-    /** For each member, the last of its processes that was found to be a rival. That process may be a copy. */
+    /** For each member, the last of its processes that was found to differ. That process may be a copy. */
     private final Map<Long, Long> objections = new ConcurrentHashMap<>();
 
     /** The members whose own process differs: the one that this member has dialed, or whose stream it has accepted. */
     private final Map<Long, Difference> apart = new ConcurrentHashMap<>();
 
-    private record Difference(long processId, Relation relation, boolean counts) {}
+    private record Difference(long processId, boolean counts) {}
 
-    /** The relation between this member's history and a peer's. */
-    enum Relation {
-        COMPATIBLE,
-        /**
-         * The histories differ, but one member is behind its floor and has applied no request since the fork. The other
-         * history then has all writes, so the floor decides.
-         */
-        SETTLED,
-        /** Each history may hold writes that the other lacks. A majority of the voters decides. */
-        RIVAL
+    /** The weight of a peer's process. */
+    enum Standing {
+        /** The process may be a copy. It is refused, but says nothing about its member. */
+        UNPROVEN,
+        /** The process speaks for its member, but is behind its floor, or was not reached at its registered URL. */
+        WITHOUT_SAY,
+        /** The process counts toward a majority. */
+        WITH_SAY
     }
-
-    /**
-     * The circumstances of a comparison.
-     *
-     * @param speaksForMember false if the process may be a copy
-     * @param isRestricted true if the process knows that it was rolled back, so that it has no say
-     * @param isPeerShort true if the peer's log is behind its floor
-     * @param isOwnShort true if this member's log is behind its floor
-     */
-    record Context(boolean speaksForMember, boolean isRestricted, boolean isPeerShort, boolean isOwnShort) {}
 
     HistoryComparison(AppliedHistory history, DirectoryIdGuard directories, long directoryId, long processId) {
         this.history = history;
@@ -77,60 +65,37 @@ final class HistoryComparison {
     }
 
     /**
-     * Compares a process with this member. A directory that is not on record may come from another restore, which
-     * {@link HistoryGuard} keeps apart.
+     * Compares a process with this member, and returns true if it differs. A directory that is not on record may come
+     * from another restore, which {@link HistoryGuard} keeps apart.
      */
-    Relation compare(long from, Claim claim, Context context) {
+    boolean differs(long from, Claim claim, Standing standing) {
         if (!directories.has(from, claim.directoryId())) {
-            return Relation.COMPATIBLE;
+            return false;
         }
-        Relation relation = relation(from, claim, context);
-        if (relation == Relation.RIVAL) {
-            objections.put(from, claim.processId());
+        long process = claim.processId();
+        Difference known = apart.get(from);
+        boolean wasApart = known != null && known.processId == process;
+        if (!wasApart && objections.getOrDefault(from, 0L) != process && !contradicts(claim)) {
+            if (standing != Standing.UNPROVEN) {
+                apart.remove(from);
+            }
+            return false;
         }
-        if (context.speaksForMember && relation == Relation.COMPATIBLE) {
-            apart.remove(from);
-        } else if (context.speaksForMember) {
-            boolean counts = relation == Relation.RIVAL && !context.isRestricted;
-            Difference before = apart.put(from, new Difference(claim.processId(), relation, counts));
-            if (before == null || before.processId != claim.processId() || before.relation != relation) {
-                log(from, relation);
+        objections.put(from, process);
+        if (standing != Standing.UNPROVEN) {
+            apart.put(from, new Difference(process, standing == Standing.WITH_SAY));
+            if (!wasApart) {
+                LOG.atError()
+                        .addKeyValue("remote-peer-id", Long.toHexString(from))
+                        .log("a member has applied other entries than this one, so the two exchange no messages; see"
+                                + " \"Recover from a rollback\" in docs/recovery.md");
             }
         }
-        return relation;
-    }
-
-    private Relation relation(long from, Claim claim, Context context) {
-        if (claim.objectsTo() == processId || objections.getOrDefault(from, 0L) == claim.processId()) {
-            return Relation.RIVAL;
-        }
-        HistorySummary own = history.summary();
-        if (!own.contradicts(claim.history())) {
-            Difference known = apart.get(from);
-            return known != null && known.processId == claim.processId() ? known.relation : Relation.COMPATIBLE;
-        }
-        boolean isSettled = (context.isOwnShort && own.hasNoRequestSinceForkFrom(claim.history()))
-                || (context.isPeerShort && claim.history().hasNoRequestSinceForkFrom(own));
-        return isSettled ? Relation.SETTLED : Relation.RIVAL;
-    }
-
-    private static void log(long peer, Relation relation) {
-        LOG.atError()
-                .addKeyValue("remote-peer-id", Long.toHexString(peer))
-                .log("a member has applied other entries than this one, so the two exchange no messages; "
-                        + (relation == Relation.RIVAL
-                                ? "the one that a majority of the voters contradicts stops"
-                                : "the one that was rolled back has no writes of its own: if the cluster has no quorum,"
-                                        + " follow \"Recover from quorum loss\" in docs/recovery.md"));
+        return true;
     }
 
     boolean isApart(long member) {
         return !apart.isEmpty() && apart.containsKey(member);
-    }
-
-    boolean isRival(long member) {
-        Difference known = apart.get(member);
-        return known != null && known.relation == Relation.RIVAL;
     }
 
     /** Returns the voters that contradict this member if they are a majority, or else an empty list. */

@@ -5,11 +5,12 @@ import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.ElectionLimit;
 import dev.quoin.api.consensus.LogExtent;
 import dev.quoin.core.history.HistorySummary;
-import dev.quoin.core.peer.HistoryComparison.Context;
-import dev.quoin.core.peer.HistoryComparison.Relation;
+import dev.quoin.core.peer.Greeting.Flag;
+import dev.quoin.core.peer.HistoryComparison.Standing;
 import dev.quoin.core.peer.PeerReport.LogState;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
 
 /** Sends this member's {@link PeerReport} to its peers, and hands theirs to the parts that use them. Thread-safe. */
 final class PeerReports {
@@ -22,6 +23,9 @@ final class PeerReports {
 
     /** The peers whose latest greeting has announced that they take reports. */
     private final Set<Long> receivers = new ConcurrentSkipListSet<>();
+
+    /** The peers that need a snapshot, and have not reported since they replayed their logs. */
+    private final Set<Long> replaying = new ConcurrentSkipListSet<>();
 
     PeerReports(
             ConsensusNode consensus,
@@ -37,13 +41,33 @@ final class PeerReports {
         this.readmissions = new Readmissions(consensus);
     }
 
-    void setReceiver(long member, boolean takesReports) {
-        if (takesReports) {
+    /** Records the latest greeting of a member, or null if it has sent none or was removed. */
+    void greeted(long member, @Nullable Greeting peer) {
+        if (peer != null && peer.has(Flag.COMPARES)) {
             receivers.add(member);
         } else {
             receivers.remove(member);
             readmissions.requested(member, 0);
         }
+        if (peer != null
+                && peer.has(Flag.REPLAYING)
+                && peer.lastIndex() < consensus.status().firstIndex() - 1) {
+            replaying.add(member);
+        } else {
+            replaying.remove(member);
+        }
+    }
+
+    /** Returns true if a snapshot could erase a history that the member has not shown yet. */
+    boolean awaitsHistory(long member) {
+        return !replaying.isEmpty() && replaying.contains(member);
+    }
+
+    /**
+     * Returns true if this member's floor restricts a peer with this log. The floors of a learner restrict no member.
+     */
+    boolean isBehind(long member, Claim claim, long lastIndex, long lastTerm) {
+        return !consensus.status().learner() && floors.of(member).refuses(claim.directoryId(), lastIndex, lastTerm);
     }
 
     boolean hasReceivers() {
@@ -57,14 +81,11 @@ final class PeerReports {
      */
     void received(long from, PeerReport report, boolean wasDialed) {
         Claim claim = report.claim();
-        boolean isShort = !consensus.status().learner()
-                && floors.of(from)
-                        .refuses(
-                                claim.directoryId(),
-                                report.log().lastIndex(),
-                                report.log().lastTerm());
-        Context context = new Context(true, report.request() != 0, isShort, !follower.isIntact());
-        boolean differs = histories.compare(from, claim, context) != Relation.COMPATIBLE;
+        boolean hasSay = wasDialed
+                && report.request() == 0
+                && !isBehind(from, claim, report.log().lastIndex(), report.log().lastTerm());
+        boolean differs = histories.differs(from, claim, hasSay ? Standing.WITH_SAY : Standing.WITHOUT_SAY);
+        replaying.remove(from);
         readmissions.requested(from, wasDialed && !differs ? report.request() : 0);
         if (!differs) {
             follower.heard(from, report);

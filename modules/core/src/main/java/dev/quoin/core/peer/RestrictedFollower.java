@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,6 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * INTACT      to WAITING      a voter shows that this log is behind its floor
  * WAITING     to CATCHING_UP  the leader readmits this member, or there is no leader and all voters have reported
- *             to INTACT       every such voter turns out to have a rival history
  * CATCHING_UP to WAITING      a voter shows a floor above the limit
  *             to INTACT       this log has a committed entry that satisfies the limit
  * </pre>
@@ -101,7 +101,7 @@ final class RestrictedFollower {
     }
 
     /** Ends the wait if the reports allow it. The caller must first have saved this member's floor. */
-    synchronized void resumeIfSafe(LogState own) {
+    synchronized void resumeIfSafe(LogState own, LongPredicate differs) {
         if (!isWaiting()) {
             return;
         }
@@ -113,7 +113,7 @@ final class RestrictedFollower {
         }
         Map<Long, LogState> logs = new TreeMap<>(Map.of(ownId, own));
         reports.forEach((id, report) -> logs.put(id, report.log()));
-        String obstacle = obstacle(logs);
+        String obstacle = obstacle(logs, differs);
         if (obstacle.isEmpty()) {
             LogState newest = newest(logs);
             long term = logs.values().stream().mapToLong(LogState::term).max().orElseThrow();
@@ -136,17 +136,22 @@ final class RestrictedFollower {
     }
 
     /** Returns the reason why these logs do not show which one must lead, or an empty string. */
-    private String obstacle(Map<Long, LogState> logs) {
+    private String obstacle(Map<Long, LogState> logs, LongPredicate differs) {
         LogState newest = newest(logs);
+        List<Long> others = newest.voters().stream().filter(differs::test).toList();
+        if (!others.isEmpty()) {
+            return "voter " + StoredMembership.format(others) + " has another history, and this member is behind its"
+                    + " floor: follow \"Recover from a rollback\" in docs/recovery.md";
+        }
         if (!newest.voters().contains(ownId) || logs.values().stream().anyMatch(LogState::leads)) {
-            return "it waits for a leader to dial it at its peer URL";
+            return "it waits for a leader that runs this version of Quoin to dial it at its peer URL";
         }
         List<Long> missing =
                 newest.voters().stream().filter(id -> !logs.containsKey(id)).toList();
         if (!missing.isEmpty()) {
-            return "it waits for a leader, or for the voters " + StoredMembership.format(missing)
-                    + ", to dial it at its peer URL; if they are lost, follow \"Recover from quorum loss\" in"
-                    + " docs/recovery.md";
+            return "it waits for a leader that runs this version of Quoin, or for the voters "
+                    + StoredMembership.format(missing)
+                    + ", to dial it at its peer URL; see \"Recover from a rollback\" in docs/recovery.md";
         }
         for (LogState log : logs.values()) {
             LogFloor floor = log.highestFloor();

@@ -12,8 +12,7 @@ import dev.quoin.core.cluster.StoredMembership;
 import dev.quoin.core.history.AppliedHistory;
 import dev.quoin.core.peer.FloorFile.Row;
 import dev.quoin.core.peer.Greeting.Flag;
-import dev.quoin.core.peer.HistoryComparison.Context;
-import dev.quoin.core.peer.HistoryComparison.Relation;
+import dev.quoin.core.peer.HistoryComparison.Standing;
 import dev.quoin.core.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A floor is at most what its member has synced, so the floor never refuses a directory that kept its data.
  *   <li>Once a process knows that it is behind its floor, it exchanges consensus messages only as a
  *       {@link RestrictedFollower}, also after a restart. The only voter has no log to catch up from, and stops.
- *   <li>A peer with a rival history is no witness. A majority of the voters decides between the two.
+ *   <li>Floors come before majorities: a peer that is behind its floor cannot outvote this member.
  * </ul>
  *
  * <p>The transport's threads check handshakes and record reports. This class's own agent sends reports and writes the
@@ -71,12 +70,10 @@ public final class RollbackGuard implements AutoCloseable {
     /** For each witness, since when it has been receiving the reports of another process of this member. */
     private final Map<Long, Long> supplantedSince = new ConcurrentHashMap<>();
 
-    /** The voters whose floors restrict this member. */
-    private final Set<Long> witnesses = ConcurrentHashMap.newKeySet();
-
     private final CompletableFuture<String> refusal = new CompletableFuture<>();
     private final CompletableFuture<String> divergence = new CompletableFuture<>();
     private final AtomicBoolean hasShownHistory = new AtomicBoolean();
+    private volatile Runnable onRestricted = () -> {};
     private volatile boolean mustStop;
 
     private volatile @Nullable Agent agent;
@@ -138,11 +135,19 @@ public final class RollbackGuard implements AutoCloseable {
         Agent started = host.startAgent("floors", INBOX, () -> {});
         agent = started;
         started.offer(() -> tick(started));
-        if (founder.isFounding() && !mustStop) {
+        if (founder.isFounding() || mustStop) {
             long begun = now();
             started.offer(() -> listen(started, begun, mayServe));
-        } else if (!mustStop) {
+        } else {
             mayServe.run();
+        }
+    }
+
+    /** Runs a task, possibly more than once, while this member waits after a rollback. The task must not block. */
+    public void whenRestricted(Runnable task) {
+        onRestricted = task;
+        if (follower.isWaiting()) {
+            task.run();
         }
     }
 
@@ -170,7 +175,7 @@ public final class RollbackGuard implements AutoCloseable {
 
     /** Returns true if consensus messages may be sent to a member. */
     boolean talksTo(long member) {
-        return !mustStop && !follower.isWaiting() && !histories.isApart(member);
+        return !mustStop && !follower.isWaiting() && !histories.isApart(member) && !reports.awaitsHistory(member);
     }
 
     /** Returns true if a consensus message from a member may be delivered. */
@@ -183,13 +188,16 @@ public final class RollbackGuard implements AutoCloseable {
 
     byte[] greeting(long to, boolean dials) {
         LogExtent log = extent();
+        ConsensusStatus status = consensus.status();
         Set<Flag> flags = EnumSet.allOf(Flag.class);
         flags.removeIf(flag -> !switch (flag) {
             case DIALS -> dials;
-            case LEARNER -> !isVoter();
+            case LEARNER -> !status.membership().voters().contains(self.id());
             case RECENT_REPORT -> processes.hasRecentReport(to, now());
             case RESTRICTED -> !follower.isIntact();
             case COMPARES -> true;
+            // A state that is behind the start of the log needs a snapshot first, and has lost that history already.
+            case REPLAYING -> status.appliedIndex() < commitAtStart && status.appliedIndex() >= status.firstIndex() - 1;
         });
         Claim claim = histories.claim(to, histories.summary().brief());
         return new Greeting(flags, claim, log.lastIndex(), log.lastTerm(), floors.of(to)).encode();
@@ -202,10 +210,11 @@ public final class RollbackGuard implements AutoCloseable {
         boolean isDuplicate = handshake == Handshake.INBOUND && processes.isSecondProcess(from, peer);
         boolean differs = false;
         if (!isDuplicate && (peer != null || handshake != Handshake.REFUSED)) {
-            reports.setReceiver(from, compares);
+            reports.greeted(from, peer);
         }
         if (peer != null && !isDuplicate) {
-            differs = checkOwnLog(from, handshake, peer) != Relation.COMPATIBLE;
+            differs = histories.differs(from, peer.claim(), standing(from, handshake, peer));
+            checkOwnLog(from, peer, differs);
         }
         // Only a peer that compares histories keeps a restricted copy out.
         if (mustStop || (!follower.isIntact() && !compares)) {
@@ -217,34 +226,34 @@ public final class RollbackGuard implements AutoCloseable {
         return processes.admit(from, handshake, peer, isDuplicate, now());
     }
 
-    private Relation checkOwnLog(long from, Handshake handshake, Greeting peer) {
-        LogFloor floor = peer.receiversFloor();
-        LogExtent log = extent();
-        boolean isShort = floor.refuses(self.directoryId(), log.lastIndex(), log.lastTerm());
-        boolean isPeerShort = floors.of(from).refuses(peer.directoryId(), peer.lastIndex(), peer.lastTerm());
-        boolean isWitness = isWitness(from, peer);
-        Context context = new Context(
-                handshake != Handshake.INBOUND && !processes.isSecondProcess(from, peer),
-                peer.has(Flag.RESTRICTED),
-                isPeerShort && isVoter(),
-                isShort && isWitness);
-        Relation relation = histories.compare(from, peer.claim(), context);
-        suspectFormerPeer(from, floor.directoryId());
-        if (!isWitness) {
-            return relation;
+    private Standing standing(long from, Handshake handshake, Greeting peer) {
+        if (handshake == Handshake.INBOUND || processes.isSecondProcess(from, peer)) {
+            return Standing.UNPROVEN;
         }
-        if (isOnlyVoter()) {
-            // Each start elects this member and extends its log, which may thus have passed the floor.
-            if (isShort || (floor.directoryId() == self.directoryId() && histories.contradicts(peer.claim()))) {
-                fellBehind(from, floor);
-            }
-        } else if (isShort && relation != Relation.RIVAL) {
+        return handshake == Handshake.REVERSE
+                        || peer.has(Flag.RESTRICTED)
+                        || reports.isBehind(from, peer.claim(), peer.lastIndex(), peer.lastTerm())
+                ? Standing.WITHOUT_SAY
+                : Standing.WITH_SAY;
+    }
+
+    private void checkOwnLog(long from, Greeting peer, boolean differs) {
+        LogFloor floor = peer.receiversFloor();
+        suspectFormerPeer(from, floor.directoryId());
+        if (!isWitness(from, peer)) {
+            return;
+        }
+        LogExtent log = extent();
+        // Each start of the only voter extends its log, which may thus have passed the floor.
+        if (floor.refuses(self.directoryId(), log.lastIndex(), log.lastTerm())
+                || (isOnlyVoter()
+                        && floor.directoryId() == self.directoryId()
+                        && histories.contradicts(peer.claim()))) {
             fellBehind(from, floor);
             checkForOriginal(from, peer);
-        } else if (relation == Relation.COMPATIBLE && !peer.has(Flag.RESTRICTED)) {
+        } else if (!differs && !peer.has(Flag.RESTRICTED)) {
             firstElection.greeted(from, peer, consensus.status(), now());
         }
-        return relation;
     }
 
     /**
@@ -262,11 +271,13 @@ public final class RollbackGuard implements AutoCloseable {
     private void fellBehind(long witness, LogFloor floor) {
         // The agent drops this member's floor under the same lock, so a restricted member always has one to save.
         synchronized (follower) {
-            witnesses.add(witness);
             floors.raise(self.id(), witness, floor);
             if (!follower.lost(floor) || isOnlyVoter()) {
                 mustStop = true;
             }
+        }
+        if (!mustStop) {
+            whenRestricted(onRestricted);
         }
     }
 
@@ -313,7 +324,7 @@ public final class RollbackGuard implements AutoCloseable {
     void forget(long member) {
         processes.forget(member);
         histories.forget(member);
-        reports.setReceiver(member, false);
+        reports.greeted(member, null);
         supplantedSince.remove(member);
     }
 
@@ -321,7 +332,7 @@ public final class RollbackGuard implements AutoCloseable {
         judgeFounder();
         if (!mustStop && founder.hasListened(now() - begun)) {
             mayServe.run();
-        } else if (!mustStop) {
+        } else if (!refusal.isDone()) {
             own.schedule(FOUNDER_POLL_NANOS, () -> listen(own, begun, mayServe));
         }
     }
@@ -346,7 +357,7 @@ public final class RollbackGuard implements AutoCloseable {
             judge(members);
             ticks++;
             if (!mustStop) {
-                reports.send(ticks % TICKS_PER_REPORT == 0);
+                reports.send(ticks % TICKS_PER_REPORT == 1);
             }
             if (follower.isIntact()) {
                 reportFloor(members);
@@ -372,10 +383,8 @@ public final class RollbackGuard implements AutoCloseable {
         } else if (mustStop || isOnlyVoter()) {
             refuse();
         } else if (floors.save()) {
-            follower.resumeIfSafe(reports.ownLog());
-            // A witness that greets before it has replayed its log reveals its history only afterwards.
-            liftIf(() -> follower.hasCaughtUp(extent())
-                    || (follower.isWaiting() && witnesses.stream().allMatch(histories::isRival)));
+            follower.resumeIfSafe(reports.ownLog(), histories::isApart);
+            liftIf(() -> follower.hasCaughtUp(extent()));
         }
     }
 
@@ -384,7 +393,6 @@ public final class RollbackGuard implements AutoCloseable {
             if (condition.getAsBoolean()) {
                 follower.lift();
                 floors.dropOwn();
-                witnesses.clear();
             }
         }
         floors.save();
@@ -437,10 +445,6 @@ public final class RollbackGuard implements AutoCloseable {
     private boolean listsOtherVoter() {
         Set<Long> voters = consensus.status().membership().voters();
         return voters.size() > (voters.contains(self.id()) ? 1 : 0);
-    }
-
-    private boolean isVoter() {
-        return consensus.status().membership().voters().contains(self.id());
     }
 
     private boolean isOnlyVoter() {

@@ -42,7 +42,7 @@ class AppliedHistoryTest {
             history = new AppliedHistory();
             history.keep();
             try (ReadView view = state.openView()) {
-                history.load(view, applied, 0);
+                history.load(view, applied, applied == 0 ? 0 : Long.MAX_VALUE);
             }
             return this;
         }
@@ -108,7 +108,8 @@ class AppliedHistoryTest {
             Member majority = new Member().skip(random.nextInt(common.size())).apply(kept, kept.size());
 
             minority.restart();
-            majority.restart();
+            // A crash within a large request leaves the rows behind the state.
+            majority.skip(kept.size() + random.nextInt(2));
 
             assertThat(majority.contradicts(minority.history.summary().brief())
                             || minority.contradicts(majority.history.summary().brief()))
@@ -152,7 +153,9 @@ class AppliedHistoryTest {
                 txn.put(Tables.META, ROW, damaged);
                 txn.commit(1);
             }
-            assertThat(member.restart().history.summary()).isSameAs(HistorySummary.EMPTY);
+            assertThat(member.restart().history.summary())
+                    .extracting(HistorySummary::bytes)
+                    .isEqualTo(HistorySummary.EMPTY.bytes());
         }
     }
 

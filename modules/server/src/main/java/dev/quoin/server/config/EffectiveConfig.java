@@ -52,14 +52,15 @@ public final class EffectiveConfig {
                 .collect(Collectors.joining());
     }
 
-    /** Returns the flags of the command line, with secrets hidden. */
+    /** Returns the flags of the command line, without secrets and without the command that may hold a key. */
     public static List<String> commandLine(Settings settings) {
         if (settings.file() != null) {
             return List.of("--config-file=" + settings.file());
         }
         return settings.table().all().stream()
                 .filter(flag -> settings.origin(flag.name()).equals("flag"))
-                .map(flag -> "--" + flag.name() + "=" + shown(settings, flag, Map.of()))
+                .map(flag -> "--" + flag.name() + "="
+                        + (flag.name().equals(EncryptionKeys.COMMAND) ? HIDDEN : shown(settings, flag, Map.of())))
                 .toList();
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
  */
 public final class EncryptionKeys {
     private static final String FILE = "encryption-key-file";
-    private static final String COMMAND = "encryption-key-command";
+    static final String COMMAND = "encryption-key-command";
     private static final String ON = "encryption";
 
     /** The mutually exclusive sources of the keys. */
@@ -31,9 +31,10 @@ public final class EncryptionKeys {
                         "",
                         "File with the keys that encrypt the store and the log. Each line has an id and 32 bytes"
                                 + " in base64, the newest key first.")
-                .secret(
+                .key(
                         COMMAND,
                         ConfigType.TEXT,
+                        "",
                         "Command that prints the lines of encryption-key-file, instead of a file. It runs in /bin/sh"
                                 + " at startup.")
                 .key(
@@ -52,7 +53,7 @@ public final class EncryptionKeys {
      */
     public static Sealing read(ConfigValues values) {
         String file = values.text(FILE);
-        String command = values.optionalText(COMMAND).orElse("");
+        String command = values.text(COMMAND);
         if (file.isEmpty() && command.isEmpty()) {
             if (values.isGiven(ON) && values.flag(ON)) {
                 throw new ConfigException("--" + ON + " needs keys: give --" + FILE + " or --" + COMMAND);

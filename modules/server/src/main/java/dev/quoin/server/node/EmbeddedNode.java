@@ -146,6 +146,8 @@ public final class EmbeddedNode implements AutoCloseable {
         } catch (CompletionException e) {
             throw e.getCause() instanceof ConfigException refused ? refused : e;
         }
+        assembly.node()
+                .whenRestricted(() -> assembly.fail("this member was rolled back; start it again to let it catch up"));
         return inOneLine(assembly::serve);
     }
 

@@ -140,7 +140,7 @@ public final class NodeProcess {
                 forced.started();
                 Duration delay = settings.node().duration("shutdown-delay");
                 ending = serve(node, signal, delay, repair == null ? null : repair.state, forced.mustBump());
-                if (ending != Ending.REPAIR && ending != Ending.BUMP) {
+                if (ending == Ending.SIGNAL || ending == Ending.REMOVED) {
                     return ending == Ending.REMOVED;
                 }
             } catch (NotStartedException e) {
@@ -165,6 +165,8 @@ public final class NodeProcess {
         SIGNAL,
         REMOVED,
         REPAIR,
+        /** The member has learned that it was rolled back. It starts again, and serves once it has caught up. */
+        RESTRICTED,
         BUMP
     }
 
@@ -186,10 +188,12 @@ public final class NodeProcess {
             return Ending.BUMP;
         }
         List<InetSocketAddress> addresses = isReady && !mustBump ? node.serve() : List.of();
+        CompletableFuture<Void> restricted = new CompletableFuture<>();
         if (!addresses.isEmpty()) {
             ServiceManager.ready();
+            node.node().whenRestricted(() -> restricted.complete(null));
         }
-        awaitAny(removed, diverged, refused, signal.received());
+        awaitAny(removed, diverged, refused, restricted, signal.received());
         if (!addresses.isEmpty() && signal.isTermination() && delay.isPositive() && node.hasOtherMembers()) {
             LOG.atInfo()
                     .addKeyValue("delay", delay.toMillis() + "ms")
@@ -200,7 +204,7 @@ public final class NodeProcess {
                     new CompletableFuture<Void>().completeOnTimeout(null, delay.toNanos(), TimeUnit.NANOSECONDS);
             awaitAny(removed, diverged, refused, passed);
         }
-        if (refused.isDone() || diverged.isDone()) {
+        if (refused.isDone() || diverged.isDone() || restricted.isDone()) {
             node.dropClients();
         }
         if (refused.isDone()) {
@@ -209,6 +213,9 @@ public final class NodeProcess {
         if (diverged.isDone()) {
             DataVerdicts.requireRepair(node.node(), diverged.join(), repair);
             return Ending.REPAIR;
+        }
+        if (restricted.isDone() && !removed.isDone() && !signal.received().isDone()) {
+            return Ending.RESTRICTED;
         }
         Ending ending = Ending.REPAIR;
         if (repair == null || signal.received().isDone()) {

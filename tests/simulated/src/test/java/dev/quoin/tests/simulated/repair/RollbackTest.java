@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.control.corruption.CorruptionOptions;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
@@ -149,7 +150,7 @@ class RollbackTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1, 0", "1, 9, 0", "9, 1, 0", "1, 200, 0", "5, 5, 3"})
+    @CsvSource({"1, 3, 0", "1, 9, 0", "9, 30, 0", "1, 200, 0"})
     void memberThatTheMajorityContradictsNeverServes(int lostWrites, int newWrites, int lostElections)
             throws Exception {
         start(3);
@@ -171,6 +172,48 @@ class RollbackTest {
         third.restart();
         cluster.run(LONG);
         assertThat(third.isRunning()).as("runs without its peers").isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 1, 0", "5, 50, 3"})
+    void majorityThatIsBehindItsFloorsDoesNotOutvoteTheWitness(int lostWrites, int newWrites, int lostElections) {
+        start(3);
+        Machine third = forkMajority(lostWrites, newWrites, lostElections);
+
+        third.restart();
+        cluster.run(LONG);
+
+        assertThat(third.ready).isFalse();
+        assertThat(cluster.machines)
+                .allMatch(machine ->
+                        machine.divergence == null && machine.status().leaderId() == 0);
+    }
+
+    @Test
+    void snapshotDoesNotOverwriteAMemberBeforeItHasReplayedItsFork() {
+        Machine third = start(3).machines.getLast();
+        List<Data> old = cluster.machines.stream().map(RollbackTest::snapshot).collect(Collectors.toList());
+        third.data.delayStoreSyncs(Duration.ofHours(1));
+        write(3);
+        cluster.run(FLOORS_SAVED);
+        old.set(2, third.data);
+        restore(old);
+        third.data.delayStoreSyncs(Duration.ZERO);
+        without(third).forEach(Machine::restart);
+        write(200);
+        cluster.run(LONG);
+
+        third.restart();
+        // The first task of the apply thread starts the engine, which then publishes a new status.
+        ConsensusStatus atOpen = third.status();
+        cluster.simulation.runUntil("the start", () -> third.node().consensus() != atOpen, LONG);
+        Runnable resume = third.data.host.suspend("raft-apply"::equals);
+        cluster.run(LONG);
+        resume.run();
+        cluster.runUntil("a verdict", () -> third.ready || third.divergence != null);
+
+        assertThat(third.divergence).contains("has diverged");
+        assertThat(third.data.snapshots).isZero();
     }
 
     @Test
