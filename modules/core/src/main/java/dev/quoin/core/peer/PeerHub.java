@@ -119,6 +119,14 @@ public final class PeerHub implements PeerTransport {
         transport.send(memberId, Lane.URGENT, List.of(report));
     }
 
+    /** Reports an RPC that only a member sends. A starting member may send one long before it opens a stream. */
+    public void calledByMember() {
+        RollbackGuard guard = rollbacks;
+        if (guard != null) {
+            guard.listensTo(RollbackGuard.UNNAMED_MEMBER);
+        }
+    }
+
     /** Returns true if a peer has the data directory that is on record, and so shares this member's history. */
     public boolean hasDirectory(long memberId, long directoryId) {
         return directoryIdGuard.has(memberId, directoryId);

@@ -122,6 +122,7 @@ final class RestrictedFollower {
             loggedObstacle = obstacle;
             LOG.atWarn()
                     .addKeyValue("reason", obstacle)
+                    .addKeyValue("last-index", own.lastIndex())
                     .log("this member was rolled back, or is a copy; it serves nothing until it can catch up safely");
         }
     }

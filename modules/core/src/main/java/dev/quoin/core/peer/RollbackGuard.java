@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * file, so a stalled disk delays no other task.
  */
 public final class RollbackGuard implements AutoCloseable {
+    /** Stands for the sender of an RPC, which does not name it. */
+    static final long UNNAMED_MEMBER = -1;
+
     private static final int TICKS_PER_ELECTION = 5;
     private static final int TICKS_PER_REPORT = 2 * TICKS_PER_ELECTION;
     private static final int RECENT_ELECTIONS = 3;
@@ -431,8 +434,9 @@ public final class RollbackGuard implements AutoCloseable {
 
     private String reason(Row own) {
         if (own.floor().directoryId() != self.directoryId()) {
+            String witness = own.witness() == UNNAMED_MEMBER ? "a former peer" : "member " + hex(own.witness());
             return "member " + hex(self.id()) + " has already been bootstrapped, with another data directory, and has"
-                    + " founded an empty cluster although member " + hex(own.witness()) + " still knows it: follow"
+                    + " founded an empty cluster although " + witness + " still knows it: follow"
                     + " \"Replace a lost disk\" in docs/recovery.md. To keep this new cluster instead, stop the former"
                     + " members and delete member/floors in the data directory";
         }

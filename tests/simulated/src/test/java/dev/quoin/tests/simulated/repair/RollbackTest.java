@@ -285,6 +285,22 @@ class RollbackTest {
         assertThat(founder.ready).isFalse();
     }
 
+    @Test
+    void founderThatLostItsDiskNoticesAPeerThatIsStillInItsInitialCheck() {
+        Machine founder = start(1).leader();
+        Machine peer = add("second");
+        write(1);
+        peer.syncStore();
+        peer.kill();
+
+        founder.startEmpty();
+        cluster.checks = new CorruptionOptions(Duration.ZERO, Duration.ZERO, true);
+        peer.restart();
+        cluster.runUntil("a verdict", () -> founder.ready || founder.refusal != null);
+
+        assertThat(founder.refusal).contains("has already been bootstrapped");
+    }
+
     private Machine add(String name) {
         Machine added = cluster.new Machine(name, ClusterOptions.DEFAULT);
         MemberAddRequest request =
