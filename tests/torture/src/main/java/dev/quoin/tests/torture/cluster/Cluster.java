@@ -163,8 +163,14 @@ public final class Cluster implements AutoCloseable {
             member.setInitialCluster(members);
             NodeSpec spec = member.spec().flag("--initial-cluster-state", "new");
             Optional.ofNullable(setup.previous()).map(ServerProgram::quoin).ifPresent(spec::program);
+            // Automatic repair refuses to found a cluster of one member, so only later processes get its flags.
+            List<String> deferred = memberFlags.keySet().stream()
+                    .filter(name -> setup.origin() == Origin.GROWN && name.startsWith("--auto-repair"))
+                    .toList();
+            deferred.forEach(member::removeFlag);
             journal.history(member + ": " + spec.command());
             member.start();
+            deferred.forEach(name -> member.flag(name, Objects.requireNonNull(memberFlags.get(name))));
         }
     }
 

@@ -36,6 +36,7 @@ public final class Operator {
     private static final List<String> CLONE_REFUSALS = List.of("another process is already running as member");
     private static final List<String> WIPE_REFUSALS = List.of(
             "has already been bootstrapped",
+            "names no other member to repair it from",
             // A member that once joined may have an outdated --initial-cluster, or peers that another fault affects.
             "error validating peerURLs",
             "cannot fetch cluster info from peer urls",
@@ -173,7 +174,7 @@ public final class Operator {
 
     /**
      * Waits until a Raft member that has restarted without data has repaired itself, or replaces it after it has been
-     * refused. A sole founder may be refused even with automatic repair.
+     * refused. A sole founder is refused even with automatic repair.
      */
     public void resolveRaftWipe(Member wiped) {
         if (cluster.repairsItself() && !wiped.foundsAlone()) {

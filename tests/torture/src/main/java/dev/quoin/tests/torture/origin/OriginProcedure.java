@@ -66,7 +66,10 @@ public final class OriginProcedure {
         journal.sleep(FILL_TIME);
         switch (cluster.origin()) {
             case FOUNDED -> {}
-            case GROWN -> grow();
+            case GROWN -> {
+                grow();
+                enableRepairOnFounder();
+            }
             case MIGRATED -> restartInTurn("migrating", cluster::migrate);
             case RESTORED -> restore();
             case FORCED -> force();
@@ -82,6 +85,14 @@ public final class OriginProcedure {
         Operator operator = new Operator(cluster, journal);
         CompletableFuture<Void> grown = journal.fork("add voters", operator::addMissingVoters);
         health.require(grown::isDone, cluster.machines().size(), () -> "the operator cannot " + operator.progress());
+    }
+
+    private void enableRepairOnFounder() {
+        if (cluster.repairsItself()) {
+            Member founder = cluster.members().getFirst();
+            founder.terminate();
+            founder.start();
+        }
     }
 
     private void restartInTurn(String step, Consumer<Member> change) {
