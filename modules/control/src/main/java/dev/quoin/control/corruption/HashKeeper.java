@@ -173,7 +173,9 @@ public final class HashKeeper implements AutoCloseable {
         KeyHash.Result hash = null;
         try (StoreView view = opened) {
             boolean isReady = !point.isScan() || view.compactedDone() >= point.compacted();
-            if (view.compacted() == point.compacted() && isReady && !closed) {
+            if (compaction && !KeyHash.isUnique(view, point.revision())) {
+                skipCompaction();
+            } else if (view.compacted() == point.compacted() && isReady && !closed) {
                 BooleanSupplier stop = () -> closed || generation != state;
                 hash = point.isScan()
                         ? new KeyHash.Result(

@@ -7,6 +7,7 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.control.corruption.HashReply.State;
+import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.Tables;
@@ -26,6 +27,7 @@ class HashKeeperTest {
     private final SimHost host = SimHost.alone(1);
     private Runnable whileReading = () -> {};
     private int rowsRead;
+    private long index;
     private final Store store = Store.open(observed());
     private final HashKeeper hashes = new HashKeeper(host, store);
 
@@ -56,11 +58,7 @@ class HashKeeperTest {
     void hashesStateBeforeCompaction() {
         HashPoint before = fill();
         long at = before.revision() - 5;
-        hashes.compacting(at);
-        StoreTxn txn = store.begin();
-        txn.compact(at);
-        store.commit(txn, KEYS + 1);
-        host.simulation().runUntilIdle();
+        compact(at);
         HashPoint compaction = new HashPoint(at, before.compacted());
         assertThat(hashes.lastCompaction()).isEqualTo(compaction);
         HashReply kept = hashes.query(compaction);
@@ -70,12 +68,34 @@ class HashKeeperTest {
         assertThat(other.query(compaction).state()).isEqualTo(State.GONE);
     }
 
+    @Test
+    void takesNoHashForCompactionThatLeavesNoKey() {
+        compact(fill().revision());
+        assertThat(hashes.lastCompaction()).isNotNull();
+        StoreTxn txn = store.begin();
+        txn.delete(KeyRange.ofPrefix("key".getBytes(UTF_8)), key -> {});
+        txn.endRequest();
+        store.commit(txn, ++index);
+
+        compact(store.revision());
+
+        assertThat(hashes.lastCompaction()).isNull();
+    }
+
+    private void compact(long revision) {
+        hashes.compacting(revision);
+        StoreTxn txn = store.begin();
+        txn.compact(revision);
+        store.commit(txn, ++index);
+        host.simulation().runUntilIdle();
+    }
+
     private HashPoint fill() {
         for (int i = 0; i < KEYS; i++) {
             StoreTxn txn = store.begin();
             txn.put(("key" + i).getBytes(UTF_8), VALUE, 0, VALUE.length, 0);
             txn.endRequest();
-            store.commit(txn, i + 1);
+            store.commit(txn, ++index);
         }
         rowsRead = 0;
         return new HashPoint(store.revision(), store.compacted());

@@ -83,6 +83,14 @@ public final class KeyHash {
     public record Result(int hash, long revision, long compacted) {}
 
     /**
+     * Returns false if etcd has two hashes for a revision, so that a comparison proves nothing. That is so if no key is
+     * left in a compacted store: etcd's compaction then omits the versions that its other hashes include.
+     */
+    public static boolean isUnique(StoreView view, long revision) {
+        return view.compacted() <= 0 || !new KeyHash(view, revision, () -> false).hasNoLiveKeys;
+    }
+
+    /**
      * Computes a hash.
      *
      * @param requested the revision, or 0 for the current one
