@@ -37,21 +37,18 @@ public final class MemberSite {
      *
      * @param founders the cluster's initial members if this member is one of them, otherwise empty
      * @param known the other members, as discovered by a joining member
-     * @param directoryId a number that no other data directory has
      */
     MemberSite(
             String name,
             MemberIdentity identity,
             List<KnownPeer> founders,
             List<KnownPeer> known,
-            long directoryId,
             Simulation simulation,
             SimNetwork network) {
         this.name = name;
         this.identity = identity;
         this.founders = founders;
         this.known = known;
-        this.directoryId = directoryId;
         this.address = identity.memberId();
         this.network = network;
         this.host = new SimHost(simulation, name);
@@ -85,9 +82,9 @@ public final class MemberSite {
      * @param at its address in the network
      */
     MemberSite copy(String copyName, long at) {
-        MemberSite copy =
-                new MemberSite(copyName, identity, founders, List.of(), directoryId, host.simulation(), network);
+        MemberSite copy = new MemberSite(copyName, identity, founders, List.of(), host.simulation(), network);
         copy.address = at;
+        copy.directoryId = directoryId;
         copy.awaitsRestore = awaitsRestore;
         copy.store = store;
         copy.lastStore = lastStore;
@@ -101,8 +98,14 @@ public final class MemberSite {
     /** Returns a machine with the configuration of this one, and empty disks. */
     MemberSite wiped(List<KnownPeer> others) {
         List<KnownPeer> discovered = founders.isEmpty() ? others : List.of();
-        long newId = host.random("wiped directory").nextLong();
-        return new MemberSite(name + "-wiped", identity, founders, discovered, newId, host.simulation(), network);
+        return new MemberSite(name + "-wiped", identity, founders, discovered, host.simulation(), network)
+                .withDirectoryId(host.random("wiped directory").nextLong());
+    }
+
+    /** Gives a new machine a number that no other data directory has. */
+    MemberSite withDirectoryId(long id) {
+        directoryId = id;
+        return this;
     }
 
     /** Returns the data directory ID, which a copy shares. It is 0 if only etcd has used the directory. */

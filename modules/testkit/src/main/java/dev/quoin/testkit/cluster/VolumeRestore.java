@@ -84,22 +84,36 @@ final class VolumeRestore {
             world.root.start();
         }
         probe();
+        boolean hasPassedFloors = false;
         for (int i = 0; i < order.size(); i++) {
             start(world.members.get(i));
             world.simulation.runFor(Duration.ofMillis(random.nextInt(10 << random.nextInt(9))));
             if (i == order.size() / 2) {
                 await("the older members acknowledge writes", () -> acknowledged >= writes);
+                hasPassedFloors = writes > 0 && hasPassedFloors();
             }
         }
         if (mayFork) {
             world.simulation.runFor(COMPARED);
         }
-        // An older quorum that has elected a leader, but has written nothing, leaves the choice to an operator.
-        if (!mayFork || acknowledged > 0) {
+        // A snapshot from the quorum would erase writes that only the newer members have.
+        if (writes > 0 && world.members.stream().skip(order.size() / 2 + 1).anyMatch(ClusterMember::hasServed)) {
+            throw new AssertionError("a newer member has joined another history");
+        }
+        // An older quorum that is still behind its floors stops, and leaves the choice to an operator.
+        if (!mayFork || hasPassedFloors) {
             checkOutcome();
         }
         world.ended = true;
         world.members.stream().filter(ClusterMember::isRunning).forEach(ClusterMember::crash);
+    }
+
+    /** Requires applied entries, because a log may be longer than its durable part. */
+    private boolean hasPassedFloors() {
+        return world.members.stream()
+                .filter(ClusterMember::isRunning)
+                .map(member -> member.running().status())
+                .allMatch(status -> status.appliedIndex() > newest.end() && status.term() >= newest.term());
     }
 
     private void checkOutcome() {
@@ -214,7 +228,8 @@ final class VolumeRestore {
                 .setSerializable(random.nextBoolean())
                 .build();
         member.call(EtcdMethods.KV_RANGE, request, reply -> {
-            if (reply.isOk()) {
+            // Until its first write, an older quorum may still catch up with a newer member.
+            if (reply.isOk() && (!mayFork || acknowledged > 0)) {
                 RangeResponse response = reply.as(RangeResponse.parser());
                 ByteString found = response.getKvsCount() == 0
                         ? ByteString.EMPTY

@@ -1,11 +1,13 @@
 package dev.quoin.testkit.cluster;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Takes a snapshot of each voter's disk in turn, under load, and destroys the cluster. It then restores the snapshots
@@ -44,8 +46,10 @@ final class VolumeSnapshots extends Script {
      * @param longGaps the number of long gaps before the snapshot
      * @param mark the value of {@link #MARK}
      * @param applied the highest index that the member had applied
+     * @param end the highest index in any member's log, which no floor exceeds
+     * @param term the highest term of any member
      */
-    record Image(MemberSite site, int moment, int longGaps, ByteString mark, long applied) {}
+    record Image(MemberSite site, int moment, int longGaps, ByteString mark, long applied, long end, long term) {}
 
     VolumeSnapshots(World world, Roster roster) {
         super(world, roster, "volume snapshots are taken");
@@ -78,7 +82,8 @@ final class VolumeSnapshots extends Script {
         int longGaps = 0;
         for (ClusterMember member : members) {
             Gap gap = images.isEmpty() ? Gap.NONE : gap(images.size(), members.size());
-            if (gap == Gap.LONG && random.nextBoolean()) {
+            // After an election, both histories of a fork may have entries with the same index and term.
+            if (gap == Gap.LONG && random.nextInt(world.scenario == Scenario.FORKED_HISTORY ? 4 : 2) != 0) {
                 replaceLeader();
             }
             if (gap != Gap.NONE) {
@@ -94,9 +99,19 @@ final class VolumeSnapshots extends Script {
             }
             world.fault("takes a snapshot of the disk of " + member.name() + " after the gap " + gap);
             MemberSite copy = member.site().copy(member.name(), member.id());
-            images.add(new Image(copy, moment, longGaps, mark, member.highestApplied));
+            long end = highest(ConsensusStatus::lastIndex);
+            long term = highest(ConsensusStatus::term);
+            images.add(new Image(copy, moment, longGaps, mark, member.highestApplied, end, term));
         }
         return images;
+    }
+
+    private long highest(ToLongFunction<ConsensusStatus> figure) {
+        return roster.members().stream()
+                .map(member -> member.running().status())
+                .mapToLong(figure)
+                .max()
+                .orElseThrow();
     }
 
     private Gap gap(int taken, int size) {

@@ -128,7 +128,8 @@ final class World {
 
     /** Creates a machine that has never been started. */
     MemberSite newSite(String name, MemberIdentity identity, List<KnownPeer> initial, List<KnownPeer> known) {
-        return new MemberSite(name, identity, initial, known, directoryIds.nextLong(), simulation, network);
+        return new MemberSite(name, identity, initial, known, simulation, network)
+                .withDirectoryId(directoryIds.nextLong());
     }
 
     boolean has(Feature feature) {

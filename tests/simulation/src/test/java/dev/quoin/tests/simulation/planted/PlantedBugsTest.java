@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.testkit.cluster.ClusterRun;
 import dev.quoin.testkit.cluster.Feature;
 import dev.quoin.testkit.cluster.MemberFactory;
+import dev.quoin.testkit.cluster.Origin;
 import dev.quoin.testkit.cluster.Scenario;
 import dev.quoin.testkit.cluster.SeedResult;
 import dev.quoin.tests.simulation.QuoinMembers;
@@ -178,6 +179,33 @@ class PlantedBugsTest {
     }
 
     @Test
+    void deletionEndsAfterFirstChunk() {
+        find(
+                PlantedBug.of("a deletion ends after its first chunk of keys")
+                        .inCore("store/StoreTxn", "records.clear();", "more = false;"),
+                "");
+    }
+
+    @Test
+    void revocationEndsAfterFirstChunk() {
+        find(
+                PlantedBug.of("a revocation deletes only the first chunk of the lease's keys")
+                        .inCore(
+                                "store/StoreTxn",
+                                "LeaseKeys.chunk(txn, lease, Keys.after(keys.getLast()), chunkBytes)",
+                                "List.of()"),
+                "");
+    }
+
+    @Test
+    void splitOfKeyBlockLosesCount() {
+        find(
+                PlantedBug.of("a split counts too few keys in the second block")
+                        .inCore("store/BlockCounts", "full.count - half);", "full.count - half - 1);"),
+                "");
+    }
+
+    @Test
     void readersSeePartOfRevision() {
         find(
                 PlantedBug.of("readers see the committed parts of an unfinished revision")
@@ -288,7 +316,7 @@ class PlantedBugsTest {
     void divergedLearnerRaisesAlarm() {
         find(
                 PlantedBug.of("a starting learner that differs from the only voter raises an alarm")
-                        .inControl("corruption/CorruptionRules", " || self.learner()", ""),
+                        .inControl("corruption/CorruptionRules", "state.isRunning() && self.learner()", "false"),
                 Scenario.DIVERGED_MEMBER,
                 "members raise an alarm");
     }
@@ -318,6 +346,46 @@ class PlantedBugsTest {
                         .inCore("auth/identity/DeferredStream", "opened.onMessage(message);", ""),
                 seed -> Scenario.of(seed) == Scenario.MIXED && hasSimpleTokens(seed),
                 "responds to the stream");
+    }
+
+    @Test
+    void rolledBackMemberIgnoresMissingVoters() {
+        find(
+                PlantedBug.of("a rolled-back member votes before all voters have reported")
+                        .inCore("peer/RestrictedFollower", "if (!missing.isEmpty()) {", "if (false) {"),
+                Scenario.RESTORED_VOLUMES,
+                "another snapshot",
+                "allows a linearizable read",
+                "applies a different entry",
+                "after forgotten votes");
+    }
+
+    @Test
+    void rolledBackMemberKeepsItsMatchIndex() {
+        find(
+                PlantedBug.of("a leader readmits a rolled-back member without forgetting what it has acknowledged")
+                        .inConsensus("runtime/member/PendingReadmissions", "node.forgetProgress(each.member);", ""),
+                "");
+    }
+
+    @Test
+    void forkedHistoriesAreNotCompared() {
+        find(
+                PlantedBug.of("members ignore a peer's checksum of the applied entries")
+                        .inCore("peer/HistoryComparison", "if (!own.contradicts(claim.history())) {", "if (true) {"),
+                Scenario.FORKED_HISTORY,
+                "another snapshot",
+                "has joined another history",
+                "volume snapshots were restored");
+    }
+
+    @Test
+    void wipedFounderForgetsItsRefusal() {
+        find(
+                PlantedBug.of("a sole founder does not record that a former peer has reached it")
+                        .inCore("peer/RollbackGuard", "mustStop = true;\n        floors.save();", "mustStop = true;"),
+                seed -> Origin.of(seed, new QuoinMembers()) == Origin.GROWN,
+                "serves, although it has lost its data");
     }
 
     @ParameterizedTest
