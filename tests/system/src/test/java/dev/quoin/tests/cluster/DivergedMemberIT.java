@@ -14,11 +14,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests members that return after a majority was rolled back, and has taken other writes. */
 class DivergedMemberIT {
+    private static final int LOST_PUTS = 20;
+
     @TempDir
     Path directory;
 
@@ -31,7 +31,7 @@ class DivergedMemberIT {
     @Tag("gate")
     void servesNothingAndKeepsItsData() throws IOException {
         try (Members members = Members.start(directory, 3)) {
-            Member diverged = diverge(members, 1, 9).getFirst();
+            Member diverged = diverge(members, true).getFirst();
 
             diverged.launch();
             assertExitsWithoutServing(diverged, DIVERGED);
@@ -48,12 +48,10 @@ class DivergedMemberIT {
         }
     }
 
-    /** The log of the majority may be shorter than the abandoned one, and so below the minority's floors. */
-    @ParameterizedTest
-    @CsvSource({"3, 30, 1", "5, 1, 9"})
-    void majorityKeepsServing(int size, int lostPuts, int laterPuts) throws IOException {
-        try (Members members = Members.start(directory, size)) {
-            List<Member> minority = diverge(members, lostPuts, laterPuts);
+    @Test
+    void majorityOfFiveKeepsServing() throws IOException {
+        try (Members members = Members.start(directory, 5)) {
+            List<Member> minority = diverge(members, true);
 
             minority.forEach(Member::launch);
 
@@ -63,25 +61,56 @@ class DivergedMemberIT {
         }
     }
 
-    /** Leaves a majority running with the value "second", and returns the stopped minority, which has "first". */
-    private static List<Member> diverge(Members members, int lostPuts, int laterPuts) throws IOException {
+    /** Each side has acknowledged writes that the other lacks, so an operator must choose. */
+    @Test
+    void majorityBehindItsFloorsWaitsForOperator() throws IOException {
+        try (Members members = Members.start(directory, 3)) {
+            Member newer = diverge(members, false).getFirst();
+
+            newer.launch();
+
+            for (Member member : members.up()) {
+                Eventually.until(member + " stops serving", () -> member.timesLogged("is behind its floor") > 0);
+                Eventually.until(member + " refuses reads", () -> !member.readsLinearizably());
+                assertThat(member.node().isAlive()).isTrue();
+            }
+            StaleData.assertWaits(newer);
+        }
+    }
+
+    /**
+     * Leaves a majority running with the value "second", and returns the stopped minority, which has "first".
+     *
+     * @param passesFloors true if the majority's log gets a higher term and index than the abandoned one
+     */
+    private static List<Member> diverge(Members members, boolean passesFloors) throws IOException {
         int size = members.all().size();
         List<Member> majority = members.all().subList(0, size / 2 + 1);
+        List<Member> minority = members.all().subList(majority.size(), size);
         members.all().forEach(Member::stop);
         majority.forEach(StaleData::takeSnapshot);
         members.start();
-        for (int i = 0; i < lostPuts; i++) {
+        for (int i = 0; i < LOST_PUTS; i++) {
             members.awaitRevision(write(members.get(0), "first"));
         }
-        members.all().forEach(Member::stop);
+        StaleData.writeAndAwaitReports(members, "first");
+        long lostTerm = members.term();
+        majority.forEach(Member::kill);
+        minority.forEach(Member::stop);
         for (Member member : majority) {
             StaleData.rollBack(member);
             member.launch();
         }
         majority.forEach(Member::awaitReady);
-        for (int i = 0; i < laterPuts; i++) {
+        while (passesFloors && members.term() <= lostTerm) {
+            Member leader = members.leader();
+            try (MemberClient client = leader.client()) {
+                Membership.moveLeader(client, members.others(leader).getFirst().id());
+            }
+        }
+        for (int i = 0; i < (passesFloors ? 2 * LOST_PUTS : 1); i++) {
             members.awaitRevision(write(members.get(0), "second"));
         }
-        return members.all().subList(majority.size(), size);
+        return minority;
     }
 }

@@ -404,7 +404,8 @@ public final class Cluster implements AutoCloseable {
         return setup.backends().get((member.host() - 1) % setup.backends().size());
     }
 
-    private static Optional<StatusResponse> status(Member member) {
+    /** Returns the status of a member, or empty if the member does not respond. */
+    public Optional<StatusResponse> status(Member member) {
         try {
             return member.process()
                     .map(process -> process.call(

@@ -1,7 +1,12 @@
 package dev.quoin.tests.torture.fault;
 
+import com.google.protobuf.Message;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.MoveLeaderRequest;
+import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.torture.cluster.Incarnation;
 import dev.quoin.tests.torture.cluster.Member;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +20,9 @@ final class RollbackFaults {
     private static final String LOST_KEY = "lost";
 
     private static final int MAX_START_GAP_MILLIS = 4000;
+
+    /** The number of entries by which a floor may exceed the commit index that a follower knows. */
+    private static final int INDEX_MARGIN = 20;
 
     private RollbackFaults() {}
 
@@ -86,7 +94,7 @@ final class RollbackFaults {
                 .collect(Collectors.toSet());
         round.cluster.servers().forEach(Member::terminate);
         majority.forEach(member -> member.copyDataTo(older(member)));
-        writeLostKey(round, minority);
+        StatusResponse abandoned = writeLostKey(round, majority, minority);
 
         round.journal.event("  " + majority + " start from their old copies");
         for (Member member : majority) {
@@ -96,7 +104,7 @@ final class RollbackFaults {
         majority.forEach(Member::start);
         round.cluster.replicas().forEach(Member::start);
         round.impaired.addAll(minority);
-        round.monitor.requireAvailable(majority, false, "after " + majority + " were rolled back");
+        passFloors(round, majority, abandoned);
 
         round.journal.event("  " + minority + " return with another history");
         List<ForbiddenReads> reads = minority.stream()
@@ -110,8 +118,12 @@ final class RollbackFaults {
         return () -> {};
     }
 
-    /** Runs the voters without clients until the minority has applied a write. They are stopped and hidden after it. */
-    private static void writeLostKey(Round round, List<Member> minority) {
+    /**
+     * Runs the voters without clients until the minority has applied a write. They are stopped and hidden after it.
+     *
+     * @return the last status of the member that applied the write last
+     */
+    private static StatusResponse writeLostKey(Round round, List<Member> majority, List<Member> minority) {
         List<Member> voters = round.cluster.members();
         voters.forEach(member -> member.setHidden(true));
         voters.forEach(Member::start);
@@ -122,7 +134,39 @@ final class RollbackFaults {
                     1,
                     () -> member + " is unavailable after a restart of all members");
         }
-        voters.forEach(Member::terminate);
+        // A graceful stop would transfer the leadership, and so add terms.
+        majority.forEach(Member::kill);
+        StatusResponse last = StaleData.status(round, minority.getLast());
+        minority.forEach(Member::terminate);
+        return last;
+    }
+
+    /** Raises the term and the index. A majority that is behind the minority's floors would wait for an operator. */
+    private static void passFloors(Round round, List<Member> majority, StatusResponse abandoned) {
+        round.monitor.require(
+                () -> {
+                    round.monitor.requireAvailable(majority, false, "after " + majority + " were rolled back");
+                    StatusResponse status = StaleData.status(round, majority.getFirst());
+                    if (status.getRaftTerm() <= abandoned.getRaftTerm()) {
+                        round.cluster.leader().ifPresent(leader -> moveLeader(round, leader, majority));
+                        return false;
+                    }
+                    return status.getRaftIndex() > abandoned.getRaftIndex() + INDEX_MARGIN;
+                },
+                2,
+                () -> majority + " do not pass the term and the index of the abandoned history");
+    }
+
+    private static void moveLeader(Round round, Member leader, List<Member> candidates) {
+        Member next = candidates.get((candidates.indexOf(leader) + 1) % candidates.size());
+        MoveLeaderRequest request = MoveLeaderRequest.newBuilder()
+                .setTargetID(StaleData.memberId(round, next))
+                .build();
+        try {
+            leader.process().orElseThrow().call(EtcdMethods.MAINTENANCE_MOVE_LEADER, request, Message.class);
+        } catch (StatusRuntimeException e) {
+            round.journal.history(leader + " keeps the leadership: " + e.getMessage());
+        }
     }
 
     private static ForbiddenReads startDiverged(Round round, Member member, Set<Long> divergedIds) {

@@ -1,11 +1,11 @@
 package dev.quoin.tests.torture.fault;
 
+import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.torture.cluster.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The steps that the faults with a copied, rolled-back or wiped Raft member share. Peers can detect such a member only
@@ -57,15 +57,16 @@ final class StaleData {
     }
 
     static long memberId(Round round, Member member) {
-        AtomicLong id = new AtomicLong();
+        return status(round, member).getHeader().getMemberId();
+    }
+
+    static StatusResponse status(Round round, Member member) {
+        List<StatusResponse> found = new ArrayList<>();
         round.monitor.require(
-                () -> {
-                    id.set(round.cluster.memberId(member).orElse(0L));
-                    return id.get() != 0;
-                },
+                () -> round.cluster.status(member).map(found::add).isPresent(),
                 1,
                 () -> member + " does not return its status");
-        return id.get();
+        return found.getFirst();
     }
 
     /** Returns the value of a counter of the report. */
