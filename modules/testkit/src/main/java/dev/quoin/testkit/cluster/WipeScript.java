@@ -12,9 +12,6 @@ import java.util.List;
  * be quiet, and have at least three voters.
  */
 final class WipeScript extends Script {
-    /** Longer than a starting member waits for the hash of a peer. */
-    private static final Duration INITIAL_CHECK = Duration.ofSeconds(3);
-
     WipeScript(World world, Roster roster) {
         super(world, roster, "a member was wiped");
     }
@@ -38,10 +35,6 @@ final class WipeScript extends Script {
         KnownPeer self = KnownPeer.named(victim.name());
         ClusterMember wiped = world.unobserved(victim.site().wiped(roster.peersOtherThan(self.url())));
         minority.forEach(roster::start);
-        if (foundsAlone) {
-            // A sole founder relies on being dialed, and a member dials only after its initial check.
-            world.simulation.runFor(INITIAL_CHECK);
-        }
         requireRefusal(wiped);
         if (foundsAlone) {
             // Without its peers, only the member's own record keeps it from serving an empty store.
