@@ -205,9 +205,9 @@ public final class Node implements AutoCloseable {
      *
      * @param task receives a one-line reason; must not block
      */
-    public void whenRefused(Consumer<Refusal> task) {
+    public void whenRefused(Consumer<String> task) {
         if (cluster.rollbacks != null) {
-            cluster.rollbacks.whenRefused(reason -> task.accept(new Refusal(reason, false)));
+            cluster.rollbacks.whenRefused(task);
         }
     }
 
@@ -222,9 +222,6 @@ public final class Node implements AutoCloseable {
             cluster.rollbacks.whenRestricted(task);
         }
     }
-
-    /** The verdict that this member's data directory must not be used. */
-    public record Refusal(String reason, boolean isAtOwnAddress) {}
 
     /** Fails the health checks and avoids leadership from now on, but continues to serve. */
     public void beginStop() {

@@ -31,6 +31,7 @@ final class FounderGuard {
     /** True until this member lists another voter, if its store is empty and it has not published its attributes. */
     private volatile boolean isFounding;
 
+    private volatile boolean serves;
     private volatile @Nullable Stranger stranger;
 
     /** A peer that seems to know this member from another data directory. */
@@ -49,6 +50,15 @@ final class FounderGuard {
 
     boolean isFounding() {
         return isFounding;
+    }
+
+    /** Returns true while no client can have added a member. */
+    boolean isListening() {
+        return isFounding && !serves;
+    }
+
+    void stopListening() {
+        serves = true;
     }
 
     /**

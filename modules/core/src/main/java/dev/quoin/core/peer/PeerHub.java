@@ -123,7 +123,7 @@ public final class PeerHub implements PeerTransport {
     public void calledByMember() {
         RollbackGuard guard = rollbacks;
         if (guard != null) {
-            guard.listensTo(RollbackGuard.UNNAMED_MEMBER);
+            guard.calledByMember();
         }
     }
 

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RollbackGuard implements AutoCloseable {
     /** Stands for the sender of an RPC, which does not name it. */
-    static final long UNNAMED_MEMBER = -1;
+    private static final long UNNAMED_MEMBER = -1;
 
     private static final int TICKS_PER_ELECTION = 5;
     private static final int TICKS_PER_REPORT = 2 * TICKS_PER_ELECTION;
@@ -179,6 +179,13 @@ public final class RollbackGuard implements AutoCloseable {
     /** Returns true if consensus messages may be sent to a member. */
     boolean talksTo(long member) {
         return !mustStop && !follower.isWaiting() && !histories.isApart(member) && !reports.awaitsHistory(member);
+    }
+
+    /** Handles an RPC that only a member sends. Once this member serves, the sender may be one that it has added. */
+    void calledByMember() {
+        if (founder.isListening()) {
+            suspectFormerPeer(UNNAMED_MEMBER, 0);
+        }
     }
 
     /** Returns true if a consensus message from a member may be delivered. */
@@ -334,6 +341,7 @@ public final class RollbackGuard implements AutoCloseable {
     private void listen(Agent own, long begun, Runnable mayServe) {
         judgeFounder();
         if (!mustStop && founder.hasListened(now() - begun)) {
+            founder.stopListening();
             mayServe.run();
         } else if (!refusal.isDone()) {
             own.schedule(FOUNDER_POLL_NANOS, () -> listen(own, begun, mayServe));

@@ -133,7 +133,7 @@ public final class EmbeddedNode implements AutoCloseable {
                 assembly.fail(reason);
             }
         };
-        assembly.node().whenRefused(refusal -> stop.accept(refusal.reason()));
+        assembly.node().whenRefused(stop);
         assembly.node().whenDiverged(stop);
         assembly.whenRemoved(() -> ready.completeExceptionally(
                 new ConfigException("the member has been permanently removed from the cluster")));

@@ -179,7 +179,7 @@ public final class NodeProcess {
         node.whenReady(() -> ready.complete(null));
         node.whenRemoved(() -> removed.complete(null));
         node.node().whenDiverged(diverged::complete);
-        node.node().whenRefused(refusal -> refused.complete(refusal.reason()));
+        node.node().whenRefused(refused::complete);
         node.whenDirectoryIdMismatch(removed::completeExceptionally);
         // Also wait for a signal, so that a node can be stopped while it is still waiting for its cluster.
         awaitAny(ready, removed, diverged, refused, signal.received());

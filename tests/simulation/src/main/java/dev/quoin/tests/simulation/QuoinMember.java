@@ -17,7 +17,7 @@ record QuoinMember(Node node, ConsensusNode engine, SiteStores stores, Completab
     public void start() {
         node.whenDiverged(diverged::complete);
         node.onDirectoryIdMismatch(() -> diverged.complete("its data directory ID is not the recorded one"));
-        node.whenRefused(refusal -> diverged.complete(refusal.reason()));
+        node.whenRefused(diverged::complete);
         node.check(verdict -> {
             if (verdict instanceof Verdict.Join) {
                 node.start();
