@@ -212,7 +212,7 @@ public final class CorruptionCheck {
     private void proceed(Comparison current) {
         HashRound round = current.round;
         if (current.own.state() != State.KNOWN) {
-            current.own = hashes.query(round.point());
+            current.own = hashes.ownHash(round);
         }
         ConsensusStatus status = consensus.status();
         initial.skipWaiting(round, status.membership().voters(), current.own.state() != State.KNOWN);

@@ -5,16 +5,21 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.store.KeyHash;
+import dev.quoin.core.store.Orphans;
 import dev.quoin.core.store.ScanChecksum;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Computes hashes of this member's keys for comparison with its peers. Hashing reads the whole store, so hashes are
@@ -24,6 +29,7 @@ public final class HashKeeper implements AutoCloseable {
     static final String RPC_METHOD = "compact-hash";
     static final String SCAN_METHOD = "scan-checksum";
 
+    private static final Logger LOG = LoggerFactory.getLogger(HashKeeper.class);
     private static final int KEPT = 10;
     private static final int INBOX = 16;
     /** The hash of an idle store is computed again after this time, because the data may have been damaged since. */
@@ -34,6 +40,11 @@ public final class HashKeeper implements AutoCloseable {
     private final Agent agent;
     private final Consumer<KeyHash.Result> compactions;
     private final Map<HashPoint, HashReply> known = new LinkedHashMap<>();
+    /** The known hashes that were taken while the store had {@link Orphans}. */
+    private final Set<HashPoint> incomparable = new HashSet<>();
+    /** The last generation that was found without orphans. Confined to the agent. */
+    private int withoutOrphans = -1;
+
     private @Nullable HashPoint computing;
     /** The last compaction whose hash is known here. */
     private @Nullable HashPoint lastCompaction;
@@ -81,6 +92,8 @@ public final class HashKeeper implements AutoCloseable {
                     HashReply reply = query(method.equals(SCAN_METHOD) ? point.ofScan() : point);
                     if (reply.state() == HashReply.State.PENDING) {
                         reply = new HashReply(HashReply.State.PENDING, (int) applied.getAsLong());
+                    } else if (method.equals(RPC_METHOD) && !isComparable(point)) {
+                        reply = HashReply.GONE;
                     }
                     respond.done(reply.encode());
                 }
@@ -146,6 +159,22 @@ public final class HashKeeper implements AutoCloseable {
         return HashReply.PENDING;
     }
 
+    /** Returns the status of this member's hash in a round. Discards the round if that hash proves nothing. */
+    HashReply ownHash(HashRound round) {
+        HashReply own = query(round.point());
+        if (own.state() == HashReply.State.KNOWN && !isComparable(round.point())) {
+            LOG.warn("skipping the comparison of hashes, because the store has versions that an earlier release left"
+                    + " behind; compact at the current revision to remove them");
+            round.discard();
+        }
+        return own;
+    }
+
+    /** Returns false if a known hash may differ from that of a healthy peer. */
+    private synchronized boolean isComparable(HashPoint point) {
+        return !incomparable.contains(point);
+    }
+
     Host host() {
         return host;
     }
@@ -171,12 +200,17 @@ public final class HashKeeper implements AutoCloseable {
     private void compute(HashPoint point, int state, StoreView opened, boolean compaction) {
         long begun = host.clock().nanoTime();
         KeyHash.Result hash = null;
+        boolean hasOrphans = false;
         try (StoreView view = opened) {
             boolean isReady = !point.isScan() || view.compactedDone() >= point.compacted();
             if (compaction && !KeyHash.isUnique(view, point.revision())) {
                 skipCompaction();
             } else if (view.compacted() == point.compacted() && isReady && !closed) {
                 BooleanSupplier stop = () -> closed || generation != state;
+                if (!point.isScan() && withoutOrphans != state) {
+                    hasOrphans = Orphans.exist(view, stop);
+                    withoutOrphans = hasOrphans ? -1 : state;
+                }
                 hash = point.isScan()
                         ? new KeyHash.Result(
                                 ScanChecksum.of(view, point.revision(), stop), point.revision(), point.compacted())
@@ -185,12 +219,17 @@ public final class HashKeeper implements AutoCloseable {
         } catch (KeyHash.Interrupted e) {
             // The result is no longer needed.
         } finally {
-            end(point, state, hash, host.clock().nanoTime() - begun, compaction);
+            end(point, state, hash, host.clock().nanoTime() - begun, compaction, hasOrphans);
         }
     }
 
     private synchronized void end(
-            HashPoint point, int state, KeyHash.@Nullable Result hash, long nanos, boolean compaction) {
+            HashPoint point,
+            int state,
+            KeyHash.@Nullable Result hash,
+            long nanos,
+            boolean compaction,
+            boolean hasOrphans) {
         computing = null;
         lastNanos = nanos;
         lastEndedAt = host.clock().nanoTime();
@@ -206,6 +245,12 @@ public final class HashKeeper implements AutoCloseable {
             }
             if (known.size() > KEPT) {
                 known.remove(known.keySet().iterator().next());
+            }
+            incomparable.retainAll(known.keySet());
+            if (hasOrphans) {
+                incomparable.add(point);
+            } else {
+                incomparable.remove(point);
             }
         }
     }

@@ -31,6 +31,8 @@ final class HashRound {
     /** The low 32 bits of each peer's applied index, from its last {@code PENDING} response. */
     private final Map<Long, Integer> appliedBits = new HashMap<>();
 
+    private boolean isDiscarded;
+
     private record Progress(long matchIndex, long sinceNanos) {}
 
     /**
@@ -82,7 +84,7 @@ final class HashRound {
     private synchronized void onResponse(long id, HashReply reply) {
         inFlight.remove(id);
         switch (reply.state()) {
-            case KNOWN, GONE -> replies.put(id, reply);
+            case KNOWN, GONE -> replies.put(id, isDiscarded ? HashReply.SILENT : reply);
             case PENDING -> {
                 failures.remove(id);
                 appliedBits.put(id, reply.hash());
@@ -93,6 +95,12 @@ final class HashRound {
                 }
             }
         }
+    }
+
+    /** Treats all peers as silent, also those that have responded or will respond. */
+    synchronized void discard() {
+        isDiscarded = true;
+        others.keySet().forEach(id -> replies.put(id, HashReply.SILENT));
     }
 
     /** Treats a peer as silent, unless it has responded. */

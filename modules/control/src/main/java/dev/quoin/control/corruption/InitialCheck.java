@@ -121,7 +121,7 @@ public final class InitialCheck {
     }
 
     private @Nullable Evidence hashes(HashRound round, HashKeeper keeper, boolean repairs) {
-        HashReply own = keeper.query(round.point());
+        HashReply own = keeper.ownHash(round);
         round.query(peers);
         if (own.state() != State.KNOWN) {
             waitingSince = host.clock().nanoTime();

@@ -4,6 +4,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Identifies the superseded versions that no row of the revision log links to, and decides when they are removed.
@@ -18,7 +19,7 @@ import java.nio.ByteBuffer;
  * then on, no readable revision needs a version without a link, and hashes omit the orphans that still exist. The
  * {@link Compaction} scans the history table for them, once in the life of a store.
  */
-final class Orphans {
+public final class Orphans {
     private static final long ABSENT = 0;
     private static final long UNKNOWN = -1;
 
@@ -45,6 +46,35 @@ final class Orphans {
     /** Returns true if the compaction at a revision must remove the orphans, and has not finished that. */
     static boolean areDue(ReadView view, long compacted) {
         return StoreMeta.ORPHANS_DUE.read(view, Long.MAX_VALUE) <= compacted;
+    }
+
+    /**
+     * Returns true if a store has an orphan. Its {@link KeyHash} then depends on the build that applied or imported
+     * each revision, and on later writes. Scans the store, unless it is known to have none.
+     *
+     * @throws KeyHash.Interrupted if {@code stop} returns true
+     */
+    public static boolean exist(StoreView view, BooleanSupplier stop) {
+        if (StoreMeta.ORPHANS_UP_TO.read(view.backend(), UNKNOWN) == ABSENT) {
+            return false;
+        }
+        long done = view.compactedDone();
+        KvRecord fields = new KvRecord();
+        boolean wasUpdated = false;
+        try (VersionScan versions = new VersionScan(view, false)) {
+            while (versions.next()) {
+                if (stop.getAsBoolean()) {
+                    throw new KeyHash.Interrupted();
+                }
+                boolean isPut = versions.record().hasRemaining();
+                boolean hasLink = versions.isOnHead() || (wasUpdated && versions.supersededAt() != Long.MAX_VALUE);
+                if (isPut && !hasLink && !isNeededAfter(view.backend(), versions.key(), versions.revision(), done)) {
+                    return true;
+                }
+                wasUpdated = isPut && fields.read(versions.record()).version() > 1;
+            }
+        }
+        return false;
     }
 
     /** Returns true if a version is current, or was superseded by a change after a revision that links to it. */

@@ -73,6 +73,51 @@ public class OrphansTest {
         assertThat(slow.store.inUseBytes()).isEqualTo(fast.store.inUseBytes());
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void hashDiffersOnlyWhileOrphansAreFound(int seed) {
+        Random random = new Random(seed);
+        for (int i = 0; i < 60; i++) {
+            boolean areAllUpgraded = i > 30;
+            write(random);
+            if (!areAllUpgraded) {
+                loseLinks(fast.store);
+                loseLinks(slow.store);
+            }
+            if (i % 10 == 5) {
+                compact(random.nextInt(4), areAllUpgraded);
+                intact.finishCompaction();
+                fast.finishCompaction();
+            }
+            if (slow.compaction.isPending()) {
+                slow.compaction.step();
+            }
+            long revision = Math.max(intact.store.revision() - random.nextInt(3), intact.store.compacted());
+            for (Member member : List.of(fast, slow)) {
+                assertThat(member.hasOrphans() || member.hash(revision).equals(intact.hash(revision)))
+                        .as("step %d", i)
+                        .isTrue();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void findsNoOrphansInUpgradedStoreWithAllLinks(int seed) {
+        Random random = new Random(seed);
+        loseLinks(intact.store);
+        for (int i = 0; i < 60; i++) {
+            write(random);
+            if (i % 10 == 5) {
+                compact(random.nextInt(4), false);
+            }
+            if (intact.compaction.isPending()) {
+                intact.compaction.step();
+            }
+            assertThat(intact.hasOrphans()).as("step %d", i).isFalse();
+        }
+    }
+
     @Test
     void orphanStaysUntilAllMembersCanRemoveIt() {
         leaveOrphan(fast.store);
@@ -201,6 +246,12 @@ public class OrphansTest {
         KeyHash.Result hash(long revision) {
             try (StoreView view = store.openView()) {
                 return KeyHash.of(view, revision);
+            }
+        }
+
+        boolean hasOrphans() {
+            try (StoreView view = store.openView()) {
+                return Orphans.exist(view, () -> false);
             }
         }
 
