@@ -129,7 +129,12 @@ final class BackupCommand {
         if (amount == 0) {
             return "";
         }
-        long needed = plan.sufficientBump(input.allRanges(), cluster.identity().clusterId(), amount, BumpFlags.DEFAULT);
+        long needed = plan.sufficientBump(
+                input.allRanges(),
+                cluster.identity().clusterId(),
+                cluster.founders().members().size(),
+                amount,
+                BumpFlags.DEFAULT);
         if (needed == amount) {
             return "";
         }

@@ -6,6 +6,7 @@ import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,29 +70,29 @@ class RestoredRevisionIT {
                 .text();
         assertThat(point).doesNotContain("--bump-revision");
         String timeline = "--timeline=" + point.replaceAll("(?s).*--timeline (\\S+).*", "$1");
-        NodeSpec first = archive.restore(directory.resolve("first"), timeline, "--to-revision=2");
-        try (Node node =
-                archive.enable(first).flag("--backup-interval", "100ms").start()) {
-            requireRaised(node, 2 + BUMP, LAST_REVISION);
-            BackupArchive.awaitCurrent(first);
-        }
+        try (ProcessCluster first = ProcessCluster.of(directory, 3).flag("--backup-interval", "100ms")) {
+            List<NodeSpec> early = first.specs().subList(0, 2);
+            early.forEach(
+                    member -> restoreBackup(archive.enable(member), timeline).expectSuccess());
+            early.stream().map(first::launch).toList().forEach(Node::awaitReady);
+            requireRaised(first.node(0), 2 + BUMP, LAST_REVISION);
+            awaitBackup();
 
-        // A member that is restored after its peers have written to the archive gets their revision.
-        NodeSpec late = NodeSpec.on(first.ports(), first.program(), directory.resolve("late"));
-        String peer = first.ports().peerUrl();
-        archive.run(
-                        "quoinutl",
-                        "backup",
-                        "restore",
-                        timeline,
-                        "--to-revision=2",
-                        "--name=node",
-                        "--data-dir=" + late.dataDir(),
-                        "--initial-cluster=node=" + peer,
-                        "--initial-advertise-peer-urls=" + peer)
-                .expectSuccess();
-        try (Node node = late.start()) {
-            requireRaised(node, 2 + BUMP, LAST_REVISION);
+            // A member that is restored after its peers have written to the archive gets their revision.
+            NodeSpec late = archive.enable(first.spec("m2"));
+            restoreBackup(late, timeline).expectSuccess();
+            first.launch(late).awaitReady();
+            try (MemberClient client = client(first.node(2))) {
+                assertThat(client.get("key", false)).isEqualTo("new");
+            }
+
+            // All members have run, so the same command now begins another restore.
+            NodeSpec again = first.reconfigure("m2", late.program(), directory.resolve("again"));
+            Eventually.until(
+                    "a refusal of the default bump",
+                    Eventually.TIMEOUT,
+                    () -> restoreBackup(again, timeline, "--dry-run").text().contains("--bump-revision 2000000000"));
+            assertThat(restoreBackup(again, timeline).toString()).startsWith("exit code 1");
         }
 
         Path second = directory.resolve("second");
@@ -117,6 +118,23 @@ class RestoredRevisionIT {
         }
         assertThat(ctl(node, "watch", "key", "--rev=" + (lastSeen + 1)).errors())
                 .contains("has been compacted");
+    }
+
+    private CommandResult restoreBackup(NodeSpec member, String... flags) {
+        List<String> words = new ArrayList<>(List.of("backup", "restore", "--to-revision=2"));
+        words.addAll(member.restoreFlags());
+        words.addAll(List.of(flags));
+        return archive.run("quoinutl", words.toArray(String[]::new));
+    }
+
+    /** Waits until the archive has a revision of the restored cluster. */
+    private void awaitBackup() {
+        Eventually.until(
+                "a backup of the restored cluster",
+                Eventually.TIMEOUT,
+                () -> archive.run("quoinutl", "backup", "restore", "--dry-run")
+                        .text()
+                        .contains(String.valueOf(3 + BUMP)));
     }
 
     private NodeSpec restoreSnapshot(String tool, String... flags) {
