@@ -50,7 +50,7 @@ final class ForcedStart {
     }
 
     private boolean isRecorded() throws IOException {
-        return holds(marker, place()) && (bump.amount() == 0 || holds(bumpMarker, amount()));
+        return Files.exists(marker) && holds(marker, place()) && (bump.amount() == 0 || holds(bumpMarker, amount()));
     }
 
     private static boolean holds(Path file, byte[] content) throws IOException {

@@ -47,6 +47,16 @@ class ForceNewClusterIT {
         }
     }
 
+    @Test
+    void flagIsHarmlessAtTheFirstStart() {
+        NodeSpec fresh = ProcessCluster.of(directory, 1).spec("m0");
+        try (Node node = fresh.flag("--force-new-cluster", "true").start();
+                ApiClient client = node.client()) {
+            put(client, "key");
+            assertThat(list(client).getMembersCount()).isEqualTo(1);
+        }
+    }
+
     /** Writes keys, kills all members and returns the cluster ID. */
     private static long fill(List<NodeSpec> specs) {
         List<Node> nodes = specs.stream().map(NodeSpec::launch).toList();
