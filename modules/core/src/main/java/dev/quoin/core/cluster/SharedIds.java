@@ -70,10 +70,10 @@ public record SharedIds(@Nullable ClusterHistory history, Map<Long, Long> direct
                 || own.directoryIds.keySet().stream().anyMatch(id -> own.asksFor(id) != latest.asksFor(id));
     }
 
-    /** Returns true if the latest list asks for an ID, as it does while a member runs etcd. */
+    /** Returns true if the latest list asks for a current member's ID, as it does while a member runs etcd. */
     public static boolean hasOpenRequest(ReadView view) {
         SharedIds latest = latest(view);
-        return latest != null && latest.directoryIds.containsValue(0L);
+        return latest != null && KnownMember.all(view).stream().anyMatch(member -> latest.asksFor(member.id()));
     }
 
     private boolean asksFor(long memberId) {

@@ -65,6 +65,9 @@ class SharedIdsTest {
 
         assertThat(stores).allSatisfy(store -> assertThat(ids(store)).containsExactly(101L, 102L, 0L));
         assertThat(stores).allMatch(SharedIds::hasOpenRequest);
+
+        stores.forEach(store -> ClusterTable.remove(store, 3));
+        assertThat(stores).noneMatch(SharedIds::hasOpenRequest);
     }
 
     @Test
