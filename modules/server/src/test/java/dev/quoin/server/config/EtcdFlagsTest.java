@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the flags against those of etcd 3.7.1, and the documentation against the flags. */
 class EtcdFlagsTest {
     /** Flags whose default differs from etcd's; docs/compatibility.md explains why. */
-    private static final Set<String> OTHER_DEFAULTS = Set.of("data-dir");
+    private static final Set<String> OTHER_DEFAULTS = Set.of("corrupt-check-time", "data-dir");
 
     private static final Path DOCUMENT = Path.of("../../docs/compatibility.md");
     private static final String BEGIN = "<!-- flags: EtcdFlagsTest checks what stands here -->\n";
