@@ -38,9 +38,8 @@ public final class InitialCheck {
     private static final int INBOX = 4;
     private static final long TICK = 200_000_000L;
     private static final String REMEDY =
-            " in an earlier check: it has diverged, and they do not confirm its hash now; remove the member"
-                    + " and add it again without data; to use this data anyway, as with --force-new-cluster, delete"
-                    + " member/store/diverged in the data directory";
+            " in an earlier check: it has diverged, and they do not confirm its hash now; its files may hold the only copy of acknowledged writes: follow \"Repair a corrupt member\" in docs/recovery.md;"
+                    + " to use this data anyway, as with --force-new-cluster, delete member/store/diverged in the data directory";
 
     private final Host host;
     private final PeerTransport peers;

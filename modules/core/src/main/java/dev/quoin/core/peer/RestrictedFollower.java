@@ -157,8 +157,8 @@ final class RestrictedFollower {
         for (LogState log : logs.values()) {
             LogFloor floor = log.highestFloor();
             if (floor.isAbove(newest.lastIndex(), newest.lastTerm())) {
-                return "no voter has the committed entry " + floor.index() + "; start a voter on a newer data"
-                        + " directory, or follow \"Recover from quorum loss\" in docs/recovery.md";
+                return "no voter has the committed entry " + floor.index() + "; a learner or a newer data"
+                        + " directory may have it: follow \"Recover from a rollback\" in docs/recovery.md";
             }
         }
         return "";
