@@ -84,7 +84,7 @@ public final class HashKeeper implements AutoCloseable {
         for (String method : List.of(RPC_METHOD, SCAN_METHOD)) {
             peers.respond(method, (request, respond) -> {
                 HashPoint point = HashPoint.decode(request);
-                peers.calledByMember();
+                peers.calledByMember(point.revision() > store.revision());
                 if (isDetached.getAsBoolean()) {
                     respond.failed(new ClusterException(
                             ClusterException.Reason.REJECTED, "this member does not follow the log"));

@@ -119,11 +119,15 @@ public final class PeerHub implements PeerTransport {
         transport.send(memberId, Lane.URGENT, List.of(report));
     }
 
-    /** Reports an RPC that only a member sends. A starting member may send one long before it opens a stream. */
-    public void calledByMember() {
+    /**
+     * Reports an RPC that only a member sends. A starting member may send one long before it opens a stream.
+     *
+     * @param isAhead true if the sender has a revision that this member lacks
+     */
+    public void calledByMember(boolean isAhead) {
         RollbackGuard guard = rollbacks;
         if (guard != null) {
-            guard.calledByMember();
+            guard.calledByMember(isAhead);
         }
     }
 

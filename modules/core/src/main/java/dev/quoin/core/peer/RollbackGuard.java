@@ -182,7 +182,10 @@ public final class RollbackGuard implements AutoCloseable {
     }
 
     /** Handles an RPC that only a member sends. Once this member serves, the sender may be one that it has added. */
-    void calledByMember() {
+    void calledByMember(boolean isAhead) {
+        if (isAhead) {
+            firstElection.postpone(consensus.status(), now());
+        }
         if (founder.isListening()) {
             suspectFormerPeer(UNNAMED_MEMBER, 0);
         }

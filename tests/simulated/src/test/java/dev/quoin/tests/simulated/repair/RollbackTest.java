@@ -67,6 +67,26 @@ class RollbackTest {
         assertAllServe(keys);
     }
 
+    @Test
+    void newestMemberWinsAlthoughItsInitialCheckEndsLast() throws Exception {
+        start(3);
+        List<Data> snapshots =
+                cluster.machines.stream().map(RollbackTest::snapshot).collect(Collectors.toList());
+        write(5);
+        cluster.run(FLOORS_SAVED);
+        snapshots.set(2, snapshot(cluster.machines.getLast()));
+        restore(snapshots);
+
+        cluster.checks = new CorruptionOptions(Duration.ZERO, Duration.ZERO, true);
+        for (int member : new int[] {0, 2, 1}) {
+            cluster.machines.get(member).restart();
+            cluster.run(Duration.ofSeconds(2));
+        }
+        cluster.run(LONG.multipliedBy(2));
+
+        assertAllServe(keys);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void memberCatchesUpWithoutAnElection(boolean needsSnapshot) throws Exception {
