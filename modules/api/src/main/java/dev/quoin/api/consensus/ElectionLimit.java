@@ -1,7 +1,7 @@
 package dev.quoin.api.consensus;
 
 /**
- * A limit on a member's part in elections. It stands in for the entries and votes that a rolled-back member has lost.
+ * A limit on a member's part in elections. It replaces the entries and votes that a rolled-back member has lost.
  *
  * @param lastIndex with {@code lastTerm}, the end of the oldest log that the member may help to elect, its own included
  * @param minTerm the lowest term in which the member may vote or follow a leader

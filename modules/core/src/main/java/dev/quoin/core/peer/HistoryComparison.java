@@ -59,7 +59,7 @@ final class HistoryComparison {
         return new Claim(directoryId, processId, objections.getOrDefault(to, 0L), part);
     }
 
-    /** Returns true if either history contradicts the other, whoever the sender is. */
+    /** Returns true if either history contradicts the other, for any sender. */
     boolean contradicts(Claim claim) {
         return claim.objectsTo() == processId || history.summary().contradicts(claim.history());
     }

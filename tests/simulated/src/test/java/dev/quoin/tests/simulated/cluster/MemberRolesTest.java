@@ -7,9 +7,6 @@ import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.maintenance.StoreOptions;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.rpc.AlarmMember;
-import dev.quoin.protocol.rpc.AlarmRequest;
-import dev.quoin.protocol.rpc.AlarmResponse;
 import dev.quoin.protocol.rpc.MemberAddRequest;
 import dev.quoin.protocol.rpc.MemberRemoveRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
@@ -127,7 +124,7 @@ class MemberRolesTest {
     }
 
     @Test
-    void replicasDoNotOutvoteHealthyVoters() throws Exception {
+    void replicasDoNotOutvoteHealthyVoters() {
         SimulatedCluster cluster = new SimulatedCluster(3, options(ClusterOptions.MAX_PRIORITY, false)).start();
         Machine leader = cluster.leader();
         assertThat(leader.put("key", "value").isOk()).isTrue();
@@ -137,14 +134,11 @@ class MemberRolesTest {
         assertThat(leader.put("other", "").isOk()).isTrue();
         cluster.run(Duration.ofSeconds(30));
 
-        AlarmResponse alarms =
-                AlarmResponse.parseFrom(leader.call(EtcdMethods.MAINTENANCE_ALARM, AlarmRequest.getDefaultInstance())
-                        .response());
-
-        assertThat(alarms.getAlarmsList())
-                .extracting(AlarmMember::getMemberID)
-                .containsExactlyInAnyOrderElementsOf(
-                        wrong.stream().map(Machine::id).toList());
+        assertThat(wrong).allSatisfy(machine -> assertThat(machine.divergence).contains("has diverged"));
+        assertThat(cluster.machines)
+                .filteredOn(machine -> !wrong.contains(machine))
+                .hasSize(2)
+                .allMatch(Machine::isRunning);
     }
 
     @Test
