@@ -57,14 +57,6 @@ final class VolumeRestore {
         for (int started = 1; started <= order.size(); started++) {
             hasOlderQuorum |= isOlderQuorum(order.subList(0, started));
         }
-        if (world.has(Feature.INITIAL_CHECK)) {
-            // A member opens no stream during its check, so any of the others may come first.
-            for (Image image : order) {
-                hasOlderQuorum |= isOlderQuorum(order.stream()
-                        .filter(other -> other.moment() <= image.moment())
-                        .toList());
-            }
-        }
         this.mayFork = hasOlderQuorum;
         this.mark = mayFork ? null : newest.mark();
     }
