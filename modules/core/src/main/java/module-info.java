@@ -52,6 +52,8 @@ module dev.quoin.core {
             dev.quoin.node;
     exports dev.quoin.core.kv to
             dev.quoin.node;
+    exports dev.quoin.core.limit to
+            dev.quoin.node;
     exports dev.quoin.core.memory to
             dev.quoin.node;
     exports dev.quoin.core.pipeline to

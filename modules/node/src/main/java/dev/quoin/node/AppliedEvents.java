@@ -81,6 +81,7 @@ final class AppliedEvents implements ApplyListener {
         }
         storage.compactor.committed();
         storage.quotas.committed(revisions);
+        storage.limits.committed(revisions);
     }
 
     @Override
@@ -125,6 +126,7 @@ final class AppliedEvents implements ApplyListener {
         }
         storage.lessor.storeReplaced();
         storage.quotas.load();
+        storage.limits.load();
         updatePeers();
     }
 

@@ -7,6 +7,7 @@ import dev.quoin.api.transport.Pages;
 import dev.quoin.control.membership.ClusterService;
 import dev.quoin.control.membership.MemberControl;
 import dev.quoin.control.membership.PromotionService;
+import dev.quoin.core.cluster.AlarmBypass;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.concurrency.Contenders;
 import dev.quoin.core.concurrency.ElectionService;
@@ -18,10 +19,13 @@ import dev.quoin.core.externalauth.ExternalLogins;
 import dev.quoin.core.health.MemberHealth;
 import dev.quoin.core.lease.LeaseQueries;
 import dev.quoin.core.lease.LeaseTable;
+import dev.quoin.core.limit.LimitService;
+import dev.quoin.core.limit.LimitStage;
 import dev.quoin.core.maintenance.Defragmenter;
 import dev.quoin.core.peer.EtcdPages;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.core.pipeline.RequestPipeline;
+import dev.quoin.core.quota.LimitKeys;
 import dev.quoin.core.quota.PacedRejections;
 import dev.quoin.core.quota.QuotaAdmission;
 import dev.quoin.core.read.LocalState;
@@ -115,7 +119,8 @@ final class Services {
                 new PacedRejections(cluster.housekeeping, host.clock(), storage.tuning.pacedRejections());
         QuotaAdmission prefixes =
                 new QuotaAdmission(storage.quotas, storage.store, cluster.proposer, rejections, host.clock());
-        writes = new WritePath(cluster.quota, storage.heap, authorizer, prefixes, cluster.proposer);
+        writes = new WritePath(
+                cluster.quota, storage.heap, authorizer, new LimitKeys(storage.limits), prefixes, cluster.proposer);
         CallObservers observers = new CallObservers(
                 environment.audit(), storage.auth.external::shownCaller, environment.tracing(), host.clock());
         meters = new ApiMeters(host, config.options().metering(), observers);
@@ -151,13 +156,20 @@ final class Services {
                         cluster.proposer::countRefusal,
                         host.clock()),
                 new TokenWaits(authorizer, storage.auth.arriving),
+                new LimitStage(
+                        storage.limits,
+                        storage.auth.external::shownCaller,
+                        storage.store,
+                        gateBudget("limited-calls"),
+                        limits.maxTxnOps(),
+                        host.clock()),
                 new MethodGuards(authorizer));
         keys();
         leases();
         users();
         members();
         maintenance(parts.add(new Defragmenter(host, storage.backend)));
-        new QuotaService(storage.quotas, cluster.proposer).register(pipeline);
+        quotas();
         new HealthService().register(pipeline);
         new ReflectionService(pipeline).register();
         pipeline.streaming(
@@ -255,6 +267,18 @@ final class Services {
                 EtcdMethods.KV_RANGE_STREAM,
                 new RangeStreams(storage.store, cluster.reads, queues, storage.headers, storage.auth.authentication));
         pipeline.streaming(EtcdMethods.WATCH, storage.watches.handler());
+    }
+
+    private void quotas() {
+        AlarmBypass bypass = new AlarmBypass(storage.store, cluster.proposer);
+        new QuotaService(storage.quotas, storage.limits, cluster.proposer, bypass).register(pipeline);
+        new LimitService(
+                        storage.limits,
+                        storage.auth.authentication,
+                        cluster.proposer,
+                        bypass,
+                        environment.host().clock())
+                .register(pipeline);
     }
 
     private void leases() {

@@ -11,6 +11,7 @@ import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.lease.Lessor;
 import dev.quoin.core.maintenance.Compactor;
 import dev.quoin.core.memory.HeapLimit;
+import dev.quoin.core.quota.ClientLimits;
 import dev.quoin.core.quota.PrefixQuotas;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.rpc.WatchPermissions;
@@ -43,6 +44,7 @@ final class StorageParts {
     final HashCache hashCache = new HashCache();
     final Lessor lessor;
     final PrefixQuotas quotas;
+    final ClientLimits limits;
     final Compactor compactor;
     final HeapLimit heap;
     final WatchHub watches;
@@ -65,9 +67,10 @@ final class StorageParts {
         hashPolicy = new HashPolicy(store, peerVersions, maxHashedBytes);
         hashes = parts.add(new HashKeeper(host, store, hashCache::keep));
         quotas = parts.add(new PrefixQuotas(host, store));
+        limits = parts.add(new ClientLimits(host, store));
         lessor = parts.add(new Lessor(host, store, options.cluster().electionTimeout()));
         compactor = parts.add(new Compactor(host, store, tuning.compactionRest()));
-        WatchLimits limits = WatchLimits.of(
+        WatchLimits watchLimits = WatchLimits.of(
                         options.requests().maxBytes(), options.watch().heapBytes())
                 .withProgressInterval(options.watch().progressInterval())
                 .tuned(tuning);
@@ -87,7 +90,7 @@ final class StorageParts {
                 store,
                 host,
                 headers,
-                limits,
+                watchLimits,
                 rules,
                 new WatchTokens(auth.authentication),
                 new WatchPermissions(auth.authentication),

@@ -9,6 +9,9 @@ import dev.quoin.protocol.health.HealthCheckRequest;
 import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.lock.UnlockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.quota.LimitRemoveRequest;
+import dev.quoin.protocol.quota.LimitRule;
+import dev.quoin.protocol.quota.LimitSetRequest;
 import dev.quoin.protocol.quota.QuotaRemoveRequest;
 import dev.quoin.protocol.quota.QuotaRule;
 import dev.quoin.protocol.rpc.*;
@@ -128,6 +131,23 @@ final class AuditedRequests {
                         .number("maxKeys", QuotaRule.MAX_KEYS_FIELD_NUMBER)
                         .number("maxWritesPerSecond", QuotaRule.MAX_WRITES_PER_SECOND_FIELD_NUMBER);
             case QUOTAS_REMOVE -> new AuditedFields().key(QuotaRemoveRequest.PREFIX_FIELD_NUMBER);
+            case QUOTAS_SET_LIMIT ->
+                new AuditedFields()
+                        .inside(
+                                LimitSetRequest.RULE_FIELD_NUMBER,
+                                new AuditedFields()
+                                        .text("limitedUser", LimitRule.USER_FIELD_NUMBER)
+                                        .text("limitedClient", LimitRule.CLIENT_FIELD_NUMBER)
+                                        .number("maxReadsPerSecond", LimitRule.MAX_READS_PER_SECOND_FIELD_NUMBER)
+                                        .number("maxWritesPerSecond", LimitRule.MAX_WRITES_PER_SECOND_FIELD_NUMBER)
+                                        .number("maxWatches", LimitRule.MAX_WATCHES_FIELD_NUMBER)
+                                        .number("maxLeases", LimitRule.MAX_LEASES_FIELD_NUMBER)
+                                        .number("block", LimitRule.BLOCK_FIELD_NUMBER))
+                        .number("durationMillis", LimitSetRequest.DURATION_MILLIS_FIELD_NUMBER);
+            case QUOTAS_REMOVE_LIMIT ->
+                new AuditedFields()
+                        .text("limitedUser", LimitRemoveRequest.USER_FIELD_NUMBER)
+                        .text("limitedClient", LimitRemoveRequest.CLIENT_FIELD_NUMBER);
             // A stream carries many watches, so each watch gets its own record.
             case WATCH,
                     LEASE_KEEP_ALIVE,

@@ -7,6 +7,7 @@ import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.externalauth.AuthRetries;
 import dev.quoin.core.externalauth.ExternalGate;
+import dev.quoin.core.limit.LimitStage;
 import dev.quoin.core.rpc.ApiMeters;
 import dev.quoin.core.rpc.ApiMethods;
 import dev.quoin.core.rpc.CallAdmission;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  *       condition. It precedes the token checks, because a stalled member may never apply the caller's login.
  *   <li><b>Await the token</b> ({@link TokenWaits}) delays the call until this member has applied the entries that its
  *       token depends on. Otherwise a lagging member would reject a valid token.
+ *   <li><b>Limit</b> ({@link LimitStage}) delays or rejects the calls of a user or address that an operator has
+ *       limited. It needs the user, so it follows the wait for the token, and the leader applies it to a relayed call.
+ *       Internal calls skip it, because their client's call has passed it, and some of them clean up after that client.
  *   <li><b>Authorize</b> ({@link MethodGuards}) determines the caller, and checks the method's guard.
  *   <li><b>Canonicalize</b> ({@link CanonicalRequests}) rejects a malformed request, and drops unknown fields. It skips
  *       puts, ranges and transactions, whose handlers have their own decoders.
@@ -52,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * calls.
  */
 public final class RequestPipeline implements ApiMethods {
-    /** The ways in which a call reaches this member. They differ only in the first stage. */
+    /** The ways in which a call reaches this member. They differ only in the stages Identify and Limit. */
     private enum Origin {
         /** A client has called through a transport. */
         DIRECT,
@@ -70,6 +74,7 @@ public final class RequestPipeline implements ApiMethods {
     private final ApiMeters meters;
     private final CallAdmission admission;
     private final TokenWaits tokens;
+    private final LimitStage limits;
     private final MethodGuards guards;
 
     /**
@@ -83,12 +88,14 @@ public final class RequestPipeline implements ApiMethods {
             ApiMeters meters,
             CallAdmission admission,
             TokenWaits tokens,
+            LimitStage limits,
             MethodGuards guards) {
         this.gate = gate.apply(internal);
         this.retries = retries;
         this.meters = meters;
         this.admission = admission;
         this.tokens = tokens;
+        this.limits = limits;
         this.guards = guards;
     }
 
@@ -99,10 +106,12 @@ public final class RequestPipeline implements ApiMethods {
             case RELAYED -> gate::relayed;
             case INTERNAL -> Stage.skipped();
         };
+        Stage<UnaryHandler, UnaryHandler> limit = origin == Origin.INTERNAL ? Stage.skipped() : limits::unary;
         return identify.then(retries::unary)
                 .then(meters::unary)
                 .then(admission::unary)
                 .then(tokens::unary)
+                .then(limit)
                 .then(guards::unary)
                 .then(CanonicalRequests::unary);
     }
@@ -110,9 +119,11 @@ public final class RequestPipeline implements ApiMethods {
     /** Lists the stages of a stream. It opens without a request, so there is nothing to retry or canonicalize. */
     private Stage<StreamHandler, StreamHandler> streamStages(Origin origin) {
         Stage<StreamHandler, StreamHandler> identify = origin == Origin.INTERNAL ? Stage.skipped() : gate::stream;
+        Stage<StreamHandler, StreamHandler> limit = origin == Origin.INTERNAL ? Stage.skipped() : limits::stream;
         return identify.then(meters::stream)
                 .then(admission::stream)
                 .then(tokens::stream)
+                .then(limit)
                 .then(guards::stream);
     }
 

@@ -1,6 +1,7 @@
 package dev.quoin.core.rpc;
 
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.auth.rules.Access;
 import dev.quoin.core.auth.rules.KeysOfLease;
 import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.caller.Caller;
@@ -16,6 +17,7 @@ import dev.quoin.core.maintenance.Compactor;
 import dev.quoin.core.maintenance.Quota;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.quota.LimitKeys;
 import dev.quoin.core.quota.QuotaAdmission;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.read.RangeServer;
@@ -31,6 +33,7 @@ import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The KV service. Validates requests on the event loop, then proposes writes and serves reads from a view. */
@@ -41,6 +44,7 @@ public final class KvService {
 
     private final Quota quota;
     private final Authorizer authorizer;
+    private final LimitKeys limitKeys;
     private final QuotaAdmission prefixes;
     private final Proposer proposer;
     private final LinearizableReads reads;
@@ -65,6 +69,7 @@ public final class KvService {
         this.requests = requests;
         this.quota = writes.quota();
         this.authorizer = writes.authorizer();
+        this.limitKeys = writes.limitKeys();
         this.prefixes = writes.prefixes();
         this.proposer = writes.proposer();
         this.reads = reads;
@@ -117,7 +122,10 @@ public final class KvService {
                 call,
                 caller,
                 request,
-                access -> RequestRules.put(access, key, lease, prevKv, keys),
+                access -> {
+                    RequestRules.put(access, key, lease, prevKv, keys);
+                    limitKeys.put(access, key);
+                },
                 (who, checked) -> proposePut(call, who, checked));
     }
 
@@ -135,7 +143,10 @@ public final class KvService {
                 call,
                 caller,
                 request,
-                access -> RequestRules.delete(access, deletion),
+                access -> {
+                    RequestRules.delete(access, deletion);
+                    limitKeys.delete(access, deletion);
+                },
                 (who, checked) -> quota.deletions()
                         .deleteRange(
                                 call,
@@ -167,17 +178,20 @@ public final class KvService {
             MixedClusterTxns.check(peers, authorizer.authentication().access(caller), txn);
         }
         KeysOfLease keys = authorizer.keysOfLease();
-        authorizer.check(
-                call, caller, received.canonical(), access -> RequestRules.txn(access, txn, keys), (who, checked) -> {
-                    if (scans == null && !received.namesRevision()) {
-                        proposeTxn(call, who, txn, checked);
-                    } else if (proposer.isTooLarge(txn.getSerializedSize())) {
-                        // As in etcd, this error precedes those of the revision check.
-                        CallResponses.fail(call, EtcdError.REQUEST_TOO_LARGE);
-                    } else {
-                        checkAndPropose(charged(call, received), who, received, scans);
-                    }
-                });
+        Consumer<Access> needs = access -> {
+            RequestRules.txn(access, txn, keys);
+            limitKeys.txn(access, txn);
+        };
+        authorizer.check(call, caller, received.canonical(), needs, (who, checked) -> {
+            if (scans == null && !received.namesRevision()) {
+                proposeTxn(call, who, txn, checked);
+            } else if (proposer.isTooLarge(txn.getSerializedSize())) {
+                // As in etcd, this error precedes those of the revision check.
+                CallResponses.fail(call, EtcdError.REQUEST_TOO_LARGE);
+            } else {
+                checkAndPropose(charged(call, received), who, received, scans);
+            }
+        });
     }
 
     /** Checks a transaction against the store first. The limit on scans comes first, because it bounds the rest. */

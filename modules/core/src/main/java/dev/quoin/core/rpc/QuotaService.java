@@ -1,17 +1,21 @@
 package dev.quoin.core.rpc;
 
 import com.google.protobuf.MessageLite;
+import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.caller.Caller;
+import dev.quoin.core.cluster.AlarmBypass;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
+import dev.quoin.core.quota.ClientLimits;
 import dev.quoin.core.quota.PrefixQuotas;
 import dev.quoin.core.quota.StoredRules;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.quota.QuotaRemoveRequest;
 import dev.quoin.protocol.quota.QuotaRule;
 import dev.quoin.protocol.rpc.DeleteRangeRequest;
@@ -21,9 +25,13 @@ import java.nio.ByteBuffer;
 /** The service that manages prefix quotas. It proposes each change as a put or a deletion of the rule's key. */
 public final class QuotaService {
     private final PrefixQuotas quotas;
+    private final ClientLimits limits;
     private final Proposer proposer;
+    private final AlarmBypass bypass;
 
-    public QuotaService(PrefixQuotas quotas, Proposer proposer) {
+    public QuotaService(PrefixQuotas quotas, ClientLimits limits, Proposer proposer, AlarmBypass bypass) {
+        this.limits = limits;
+        this.bypass = bypass;
         this.quotas = quotas;
         this.proposer = proposer;
     }
@@ -31,7 +39,16 @@ public final class QuotaService {
     public void register(ApiMethods methods) {
         methods.unary(EtcdMethods.QUOTAS_SET, this::set);
         methods.unary(EtcdMethods.QUOTAS_REMOVE, this::remove);
-        methods.unary(EtcdMethods.QUOTAS_LIST, (call, caller, request) -> CallResponses.send(call, quotas.report()));
+        methods.unary(EtcdMethods.QUOTAS_LIST, (call, caller, request) -> CallResponses.send(call, list()));
+    }
+
+    private QuotaListResponse list() {
+        QuotaListResponse prefixes = quotas.report();
+        return prefixes.toBuilder()
+                .setIgnored(prefixes.getIgnored() + limits.stored().ignored())
+                .addAllLimits(limits.report())
+                .setEnforcesLimits(true)
+                .build();
     }
 
     private void set(Call call, Caller caller, ByteBuffer request) {
@@ -49,7 +66,7 @@ public final class QuotaService {
                 .setKey(StoredRules.key(rule.getPrefix()))
                 .setValue(StoredRules.value(rule))
                 .build();
-        propose(call, caller, InternalRaftRequest.PUT_FIELD_NUMBER, put);
+        bypass.propose(proposal(caller, InternalRaftRequest.PUT_FIELD_NUMBER, put), ForwardedCall.asWaiter(call));
     }
 
     private void remove(Call call, Caller caller, ByteBuffer request) {
@@ -57,11 +74,13 @@ public final class QuotaService {
         DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder()
                 .setKey(StoredRules.key(removal.getPrefix()))
                 .build();
-        propose(call, caller, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER, deletion);
+        proposer.propose(
+                proposal(caller, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER, deletion),
+                ForwardedCall.asWaiter(call));
     }
 
-    private void propose(Call call, Caller caller, int operation, MessageLite request) {
-        Proposal proposal = Proposal.of(caller, operation, ByteBuffer.wrap(request.toByteArray()));
-        proposer.propose(proposal, ForwardedCall.asWaiter(call));
+    /** Returns an urgent proposal, so that a rule does not wait behind the flood that it should stop. */
+    private static Proposal proposal(Caller caller, int operation, MessageLite request) {
+        return new Proposal(caller, operation, ByteBuffer.wrap(request.toByteArray()), Priority.URGENT);
     }
 }

@@ -98,7 +98,8 @@ final class Requests {
         if (stream.watchers.size() >= limits.maxWatchesPerStream() || watchers.count() >= limits.maxWatches()) {
             return EtcdError.REQUEST_TOO_MANY_REQUESTS.text();
         }
-        return memory.refusal(Watchers.heapBytes(range));
+        String limited = stream.call() instanceof WatchAllowance allowance ? allowance.watchRefusal() : null;
+        return limited != null ? limited : memory.refusal(Watchers.heapBytes(range));
     }
 
     private Watcher.Options options(WatchCreateRequest request) {

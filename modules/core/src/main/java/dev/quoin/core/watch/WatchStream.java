@@ -171,6 +171,13 @@ final class WatchStream implements CallListener, Resumable {
         return call;
     }
 
+    /** Reports the number of watches to the client's limits. */
+    void reportWatches() {
+        if (call instanceof WatchAllowance allowance) {
+            allowance.setWatches(watchers.size());
+        }
+    }
+
     /** Clears the pending signal, so that the next event signals the hub again. */
     void takeSignal() {
         signalled.set(false);

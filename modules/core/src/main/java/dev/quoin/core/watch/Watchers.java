@@ -100,6 +100,7 @@ final class Watchers {
         WatchStream stream = watcher.stream();
         watcher.earlierProgressResponses = stream.progressResponses;
         stream.watchers.put(watcher.id(), watcher);
+        stream.reportWatches();
         stream.progressWatches += watcher.options().progress() ? 1 : 0;
         stream.horizon = Math.max(stream.horizon, watcher.horizon());
         index.add(watcher);
@@ -116,6 +117,7 @@ final class Watchers {
         watcher.batch = null;
         WatchStream stream = watcher.stream();
         stream.watchers.remove(watcher.id());
+        stream.reportWatches();
         stream.progressWatches -= watcher.options().progress() ? 1 : 0;
         stream.horizonStale = true;
         index.remove(watcher);

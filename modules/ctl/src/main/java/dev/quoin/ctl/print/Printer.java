@@ -154,6 +154,15 @@ public abstract class Printer {
         other(response);
     }
 
+    /** Prints the response to a change of a client limit, or in the formats for people, a message. */
+    public void limitChanged(Message response, String message) {
+        if (is("simple") || is("table")) {
+            out.println(message);
+        } else {
+            other(response);
+        }
+    }
+
     public void alarm(AlarmResponse response) {
         other(response);
     }

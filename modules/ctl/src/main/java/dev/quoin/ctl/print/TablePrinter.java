@@ -36,9 +36,16 @@ final class TablePrinter extends Printer {
 
     @Override
     public void quotas(QuotaListResponse response) {
-        draw(
-                QuotaRows.TITLES,
-                response.getQuotasList().stream().map(QuotaRows::of).toList());
+        if (response.getQuotasCount() > 0 || response.getLimitsCount() == 0) {
+            draw(
+                    QuotaRows.TITLES,
+                    response.getQuotasList().stream().map(QuotaRows::of).toList());
+        }
+        if (response.getLimitsCount() > 0) {
+            draw(
+                    QuotaRows.LIMIT_TITLES,
+                    response.getLimitsList().stream().map(QuotaRows::of).toList());
+        }
     }
 
     private void draw(List<String> titles, List<List<String>> rows) {

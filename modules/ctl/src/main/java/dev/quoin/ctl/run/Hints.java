@@ -28,7 +28,7 @@ final class Hints {
                             + "If alarm list is empty, see quota list."),
             Map.entry(
                     EtcdError.REQUEST_TOO_MANY_REQUESTS,
-                    "The member is overloaded, or a prefix is over its write rate: see quota list."),
+                    "The member is overloaded, or a quota limits this prefix or client: see quota list."),
             Map.entry(EtcdError.LEASE_NOT_FOUND, "lease list prints the existing leases."),
             Map.entry(EtcdError.MEMBER_NOT_FOUND, "member list prints the member IDs."),
             Map.entry(EtcdError.EMPTY_KEY, "For all keys, add --prefix or --from-key."),

@@ -125,6 +125,10 @@ public enum EtcdMethods {
     /** A Quoin extension. */
     QUOTAS_REMOVE("/quoinpb.Quotas/Remove", UNARY, QuotaRemoveRequest.class, DeleteRangeResponse.class),
     /** A Quoin extension. */
+    QUOTAS_SET_LIMIT("/quoinpb.Quotas/SetLimit", UNARY, LimitSetRequest.class, LimitRule.class),
+    /** A Quoin extension. */
+    QUOTAS_REMOVE_LIMIT("/quoinpb.Quotas/RemoveLimit", UNARY, LimitRemoveRequest.class, DeleteRangeResponse.class),
+    /** A Quoin extension. */
     QUOTAS_LIST("/quoinpb.Quotas/List", UNARY, QuotaListRequest.class, QuotaListResponse.class);
 
     private static final Map<String, EtcdMethods> BY_PATH =

@@ -114,7 +114,7 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
             case HEALTH_CHECK -> unary(Guard.PUBLIC, CallKind.LOCAL);
             case HEALTH_LIST -> unary(Guard.PUBLIC, CallKind.LOCAL);
             case HEALTH_WATCH, REFLECTION, REFLECTION_ALPHA -> streaming(Guard.PUBLIC, StreamKind.PLAIN);
-            case QUOTAS_SET, QUOTAS_REMOVE -> unary(Guard.ADMIN, CallKind.WRITE);
+            case QUOTAS_SET, QUOTAS_REMOVE, QUOTAS_SET_LIMIT, QUOTAS_REMOVE_LIMIT -> unary(Guard.ADMIN, CallKind.WRITE);
             case RECORDER_RECORD -> streaming(Guard.LOCAL_ADMIN, StreamKind.PLAIN);
         };
     }

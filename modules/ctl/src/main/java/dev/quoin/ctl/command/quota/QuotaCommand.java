@@ -25,23 +25,36 @@ public final class QuotaCommand {
     private QuotaCommand() {}
 
     public static Command command() {
-        return new Command("quota", "<subcommand>", "Limits the size, keys and write rate of key prefixes")
+        return new Command("quota", "<subcommand>", "Limits key prefixes, and limits or blocks clients")
                 .in(Groups.OVERVIEW)
                 .with(
-                        new Command("set", "<prefix>", "Sets the limits of a prefix")
-                                .describe("Replaces all limits of a prefix. A limit that is omitted or 0 is unlimited.")
+                        new Command("set", "[prefix]", "Sets the limits of a prefix, a user or an address")
+                                .describe(
+                                        "Replaces all limits of a prefix, or of the client that --client-user or --client "
+                                                + "names. A limit that is omitted or 0 is unlimited. Requests above a client's rate wait. "
+                                                + "Each member applies a client's limits separately.")
                                 .flags(
                                         Flag.string("bytes", "0", "size of the keys and their history, such as 512MiB"),
                                         Flag.number("keys", 0, "number of keys"),
-                                        Flag.number("writes-per-second", 0, "puts per second on each member"))
+                                        Flag.number(
+                                                "writes-per-second",
+                                                0,
+                                                "puts to the prefix, or writes of the client, per second on each member"))
+                                .flags(LimitCommands.targetFlags())
+                                .flags(LimitCommands.limitFlags())
                                 .does(arguments -> set(new Run(arguments))),
-                        new Command("remove", "<prefix>", "Removes the limits of a prefix")
+                        new Command("remove", "[prefix]", "Removes the limits of a prefix, a user or an address")
+                                .flags(LimitCommands.targetFlags())
                                 .does(arguments -> remove(new Run(arguments))),
-                        new Command("list", "", "Lists the quotas and their usage")
+                        new Command("list", "", "Lists the quotas, the client limits and their usage")
                                 .does(arguments -> list(new Run(arguments))));
     }
 
     private static void set(Run run) {
+        if (LimitCommands.namesClient(run)) {
+            LimitCommands.set(run);
+            return;
+        }
         QuotaRule rule = QuotaRule.newBuilder()
                 .setPrefix(prefix(run))
                 .setMaxBytes(size(run.flags().text("bytes")))
@@ -61,6 +74,10 @@ public final class QuotaCommand {
     }
 
     private static void remove(Run run) {
+        if (LimitCommands.namesClient(run)) {
+            LimitCommands.remove(run);
+            return;
+        }
         ByteString prefix = prefix(run);
         QuotaRemoveRequest request =
                 QuotaRemoveRequest.newBuilder().setPrefix(prefix).build();
@@ -82,17 +99,25 @@ public final class QuotaCommand {
                     QuotaListRequest.getDefaultInstance(),
                     QuotaListResponse.class,
                     run.limit());
-            run.printer().quotas(response);
+            run.printer().quotas(LimitCommands.withAllMembers(run, client, response));
             if (response.getIgnored() > 0) {
                 run.err()
                         .println("Warning: stored rules that are invalid or too many, and not enforced: "
-                                + response.getIgnored() + ". See get --prefix __quoin/quota/");
+                                + response.getIgnored() + ". See get --prefix __quoin/");
             }
         });
     }
 
     private static ByteString prefix(Run run) {
-        run.arguments().expect(1, 1, "quota " + run.arguments().command().name() + " takes one prefix");
+        run.arguments()
+                .expect(
+                        1,
+                        1,
+                        "quota " + run.arguments().command().name()
+                                + " takes one prefix, --client-user=NAME or --client=IP; --user is your own login");
+        if (run.arguments().command().name().equals("set")) {
+            LimitCommands.refuseLimitFlags(run);
+        }
         return Bytes.of(run.arguments().word(0));
     }
 

@@ -1,4 +1,4 @@
-/** The command that manages the quotas of key prefixes. */
+/** The command that manages the quotas of key prefixes and the limits of clients. */
 @NullMarked
 package dev.quoin.ctl.command.quota;
 

@@ -364,7 +364,10 @@ class PrefixQuotaTest {
         store("/a/", value);
 
         assertThat(list())
-                .isEqualTo(QuotaListResponse.newBuilder().setIgnored(1).build());
+                .isEqualTo(QuotaListResponse.newBuilder()
+                        .setIgnored(1)
+                        .setEnforcesLimits(true)
+                        .build());
         assertThat(put("/a/1")).isEqualTo(OK);
     }
 

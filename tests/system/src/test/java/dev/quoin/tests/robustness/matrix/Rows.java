@@ -64,6 +64,8 @@ final class Rows {
             EtcdMethods.REFLECTION,
             EtcdMethods.REFLECTION_ALPHA,
             EtcdMethods.QUOTAS_REMOVE,
+            EtcdMethods.QUOTAS_SET_LIMIT,
+            EtcdMethods.QUOTAS_REMOVE_LIMIT,
             EtcdMethods.QUOTAS_LIST);
 
     static final String TOO_MANY = "too many requests";

@@ -1,0 +1,127 @@
+package dev.quoin.core.limit;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Clock;
+import dev.quoin.api.storage.StorageException;
+import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.api.transport.UnaryHandler;
+import dev.quoin.core.lease.LeaseTable;
+import dev.quoin.core.quota.ClientLimit;
+import dev.quoin.core.quota.GrantedLeases;
+import dev.quoin.core.response.CallResponses;
+import dev.quoin.core.response.Decoding;
+import dev.quoin.core.rpc.ForwardedCall;
+import dev.quoin.core.store.Store;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.protocol.rpc.LeaseGrantResponse;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Admits a lease grant if the client is below its limit for leases. At the limit, the grant waits while the agent looks
+ * up which of the client's leases still exist, so that revocations and expiries need no bookkeeping. Thread-safe.
+ */
+final class LeaseAdmission {
+    private final Store store;
+    private final Agent agent;
+    private final Delays delays;
+    private final Clock clock;
+
+    LeaseAdmission(Store store, Agent agent, Delays delays, Clock clock) {
+        this.store = store;
+        this.agent = agent;
+        this.delays = delays;
+        this.clock = clock;
+    }
+
+    /** Returns a handler that passes the grants within the rules to {@code next}. */
+    UnaryHandler before(UnaryHandler next, List<ClientLimit> rules) {
+        return (call, request) -> {
+            if (!tryGrant(call, request, rules, next)) {
+                grantAfterPruning(call, request, rules, next);
+            }
+        };
+    }
+
+    private void grantAfterPruning(Call call, ByteBuffer request, List<ClientLimit> rules, UnaryHandler next) {
+        Delays.Held held = delays.hold(request);
+        if (held == null) {
+            delays.reject(call, rules, Refusal.LEASES);
+            return;
+        }
+        long wait = rules.stream()
+                .mapToLong(limit -> limit.leases().nanosUntilPrune(clock.nanoTime()))
+                .max()
+                .orElse(0);
+        agent.schedule(Math.min(wait, delays.patienceNanos(call)), () -> {
+            prune(rules);
+            call.loop().execute(() -> {
+                ByteBuffer copy = held.release();
+                if (!CallResponses.closeIfCancelled(call) && !tryGrant(call, copy, rules, next)) {
+                    delays.reject(call, rules, Refusal.LEASES);
+                }
+            });
+        });
+    }
+
+    private void prune(List<ClientLimit> rules) {
+        try (StoreView view = store.openView()) {
+            rules.forEach(limit -> limit.leases().prune(id -> LeaseTable.exists(view, id), clock.nanoTime()));
+        } catch (StorageException e) {
+            // An exception would end the member. The leases keep counting until the next grant tries again.
+        }
+    }
+
+    /** Returns false if a rule has no place for the lease. */
+    private static boolean tryGrant(Call call, ByteBuffer request, List<ClientLimit> rules, UnaryHandler next) {
+        Grant grant = new Grant(call);
+        for (ClientLimit limit : rules) {
+            long max = limit.rule().getMaxLeases();
+            if (max > 0) {
+                if (!limit.leases().reserve(max)) {
+                    grant.settle(0);
+                    return false;
+                }
+                grant.reserved.add(limit.leases());
+            }
+        }
+        try {
+            next.handle(grant, request);
+        } catch (RuntimeException e) {
+            CallResponses.fail(grant, e);
+        }
+        return true;
+    }
+
+    /** A grant that settles its reservations before the client gets the outcome, and can send the next grant. */
+    private static final class Grant extends ForwardedCall {
+        private final List<GrantedLeases> reserved = new ArrayList<>();
+        private final AtomicBoolean isSettled = new AtomicBoolean();
+
+        Grant(Call call) {
+            super(call);
+        }
+
+        @Override
+        public void send(ByteBuffer message) {
+            settle(Decoding.parse(() -> LeaseGrantResponse.parseFrom(message.duplicate()))
+                    .getID());
+            super.send(message);
+        }
+
+        @Override
+        public void close(StatusCode code, String message) {
+            settle(0);
+            super.close(code, message);
+        }
+
+        void settle(long id) {
+            if (isSettled.compareAndSet(false, true)) {
+                reserved.forEach(leases -> leases.settle(id));
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.quoin.core.limit;
+
+import dev.quoin.api.transport.Call;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.quota.ClientLimit;
+import dev.quoin.protocol.error.EtcdError;
+import java.util.List;
+
+/** The reasons for which a rule rejects a request. */
+enum Refusal {
+    /** Has exactly etcd's text, by which clients recognize that they may repeat the request later. */
+    RATE(""),
+    BLOCKED(": an operator has blocked this client"),
+    WATCHES(": an operator has limited this client's watches"),
+    LEASES(": an operator has limited this client's leases");
+
+    final String text;
+
+    Refusal(String detail) {
+        this.text = EtcdError.REQUEST_TOO_MANY_REQUESTS.text() + detail;
+    }
+
+    static boolean isBlocked(List<ClientLimit> rules) {
+        return rules.stream().anyMatch(limit -> limit.rule().getBlock());
+    }
+
+    void fail(Call call) {
+        call.fail(StatusCode.RESOURCE_EXHAUSTED, text);
+    }
+}
