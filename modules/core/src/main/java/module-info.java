@@ -16,6 +16,7 @@ module dev.quoin.core {
     exports dev.quoin.core.audit;
     exports dev.quoin.core.caller;
     exports dev.quoin.core.cluster;
+    exports dev.quoin.core.cost;
     exports dev.quoin.core.etcdformat;
     exports dev.quoin.core.inspect;
     exports dev.quoin.core.lease;

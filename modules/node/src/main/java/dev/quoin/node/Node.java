@@ -14,6 +14,7 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.StoredMembership;
+import dev.quoin.core.cost.ProcessVitals;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.rpc.ApiMeters;
@@ -181,6 +182,11 @@ public final class Node implements AutoCloseable {
      */
     public void setClientHosts(Supplier<Set<String>> hosts) {
         cluster.monitor.setClientHosts(hosts);
+    }
+
+    /** Sets the source of the measurements of the process that each minute of the cost table records. */
+    public void setProcessVitals(ProcessVitals source) {
+        services.vitals.setProcess(source);
     }
 
     /** Makes all applied entries durable in the store. Thread-safe. */

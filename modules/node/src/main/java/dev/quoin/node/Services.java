@@ -13,6 +13,10 @@ import dev.quoin.core.concurrency.Contenders;
 import dev.quoin.core.concurrency.ElectionService;
 import dev.quoin.core.concurrency.LocalApi;
 import dev.quoin.core.concurrency.LockService;
+import dev.quoin.core.cost.Census;
+import dev.quoin.core.cost.CostHistory;
+import dev.quoin.core.cost.CostTable;
+import dev.quoin.core.cost.MinuteVitals;
 import dev.quoin.core.externalauth.AuthRetries;
 import dev.quoin.core.externalauth.ExternalGate;
 import dev.quoin.core.externalauth.ExternalLogins;
@@ -72,6 +76,8 @@ final class Services {
     final Pages peerPages;
     final LeaderStreams leaderStreams = new LeaderStreams();
     final ApiMeters meters;
+    final MinuteVitals vitals;
+    private final CostHistory costHistory;
     private final Relay relay;
     private final Agent relayAgent;
     private final NodeConfig config;
@@ -123,7 +129,9 @@ final class Services {
                 cluster.quota, storage.heap, authorizer, new LimitKeys(storage.limits), prefixes, cluster.proposer);
         CallObservers observers = new CallObservers(
                 environment.audit(), storage.auth.external::shownCaller, environment.tracing(), host.clock());
-        meters = new ApiMeters(host, config.options().metering(), observers);
+        CostTable costs = new CostTable(
+                storage.tuning.costTable(), config.options().metering().keyPrefixes());
+        meters = new ApiMeters(host, config.options().metering(), observers, costs);
         relayAgent = parts.add(host.startAgent("relay", Relay.INBOX, () -> {}));
         MemberContext context =
                 new MemberContext(config.member().id(), relayAgent, host.clock(), storage.store, cluster.consensus);
@@ -177,6 +185,13 @@ final class Services {
                 new RecorderService(cluster.recorder, cluster.reads, storage.store, storage.auth.authentication)::open);
         WatchLister watches = new WatchLister(storage.watches, storage.auth.external::shownCaller);
         pipeline.unary(EtcdMethods.WATCHERS_LIST, (call, caller, request) -> watches.list(call));
+        Agent housekeeping = cluster.housekeeping;
+        MemberContext shared =
+                new MemberContext(config.member().id(), housekeeping, host.clock(), storage.store, cluster.consensus);
+        vitals = new MinuteVitals(shared, cluster.quota::bytes);
+        costHistory = new CostHistory(
+                shared, costs, new Census(housekeeping, watches, storage.store, readers, costs), vitals);
+        pipeline.unary(EtcdMethods.COSTS_LIST, (call, caller, request) -> costHistory.list(call, request));
         Contenders contenders = new Contenders(
                 new LocalApi(pipeline.forInternalCalls(), waiting),
                 cluster.proposer,
@@ -208,7 +223,9 @@ final class Services {
 
     /** Starts to check the member's condition. Call this after the consensus engine has started. */
     void start() {
+        costHistory.start();
         cluster.health.start(relayAgent, relay.progress(), condition -> {
+            vitals.observe(condition);
             leaderStreams.check(condition, cluster.health.movableClients());
             if (condition.staysCutOff(cluster.consensus.needsQuorum())) {
                 cluster.machine.timeOutBatch();

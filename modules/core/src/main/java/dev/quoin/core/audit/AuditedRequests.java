@@ -162,6 +162,7 @@ final class AuditedRequests {
                     AUTH_STATUS,
                     AUTH_USER_LIST,
                     AUTH_ROLE_LIST,
+                    COSTS_LIST,
                     HEALTH_LIST,
                     REFLECTION,
                     REFLECTION_ALPHA,

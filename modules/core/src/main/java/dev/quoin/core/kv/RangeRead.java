@@ -43,6 +43,7 @@ public final class RangeRead implements AutoCloseable {
     private @Nullable RangeRecords records;
     private @Nullable ResponseChunks out;
     private long count;
+    private long examined;
     private boolean more;
     private boolean measuring;
 
@@ -86,7 +87,10 @@ public final class RangeRead implements AutoCloseable {
             return true;
         }
         RangeRecords source = records();
-        if (!source.advance(new RangeRecords.Step(slice(keys), sliceBytes(bytes), !counting), this::append)) {
+        RangeRecords.Step step = new RangeRecords.Step(slice(keys), sliceBytes(bytes), !counting);
+        boolean isComplete = source.advance(step, this::append);
+        examined += slice(keys) - step.keysLeft();
+        if (!isComplete) {
             return false;
         }
         count = source.count();
@@ -96,6 +100,13 @@ public final class RangeRead implements AutoCloseable {
             fields.forget();
         }
         return true;
+    }
+
+    /** Returns the number of keys that {@link #step} has visited since the last call of this method. */
+    public long takeExamined() {
+        long taken = examined;
+        examined = 0;
+        return taken;
     }
 
     private int slice(int keys) {
@@ -148,6 +159,7 @@ public final class RangeRead implements AutoCloseable {
     }
 
     private void readOne() {
+        examined++;
         ByteBuffer found = view.at(query.range().from(), revision);
         if (found != null) {
             count = 1;

@@ -50,6 +50,10 @@ interface RangeRecords {
             bytes -= recordBytes;
         }
 
+        int keysLeft() {
+            return keys;
+        }
+
         boolean isOver() {
             return keys <= 0 || bytes <= 0;
         }

@@ -33,6 +33,7 @@ public final class TxnExecution {
     private final ResponseLimit limit;
     private final PutCommand put = new PutCommand();
     private final Deque<Boolean> path = new ArrayDeque<>();
+    private long examined;
 
     private TxnExecution(
             StoreView view,
@@ -231,12 +232,18 @@ public final class TxnExecution {
                     return response;
                 }
             }
+            examined += read.takeExamined();
             read.finish().forEach(response::append);
         } catch (RequestException e) {
             // The revision was checked before the first write, so only the memory limit can fail a range here.
             limit.exceeded();
         }
         return response;
+    }
+
+    /** Returns the number of keys that the completed ranges have visited. */
+    public long examinedKeys() {
+        return examined;
     }
 
     private ByteBuffer allocate(int size) {

@@ -2,6 +2,7 @@ package dev.quoin.core.read;
 
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.kv.TxnExecution;
@@ -74,6 +75,7 @@ final class MeasuredTxn implements PacedStream.ChunkSource {
         }
 
         boolean isComplete = read.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true);
+        CostedCall.examined(call, read.takeExamined());
         RangeRead.requireWithinMessageLimit(size + read.size());
         if (isComplete) {
             MeasuredRange range = new MeasuredRange(call, query, view, read);

@@ -1,6 +1,7 @@
 package dev.quoin.core.read;
 
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.ResponseChunks;
 import dev.quoin.core.response.ResponseHeaders;
@@ -111,7 +112,9 @@ final class RangeChunks implements PacedStream.ChunkSource {
     private boolean chunk(StoreView view, KeyScan scan, long bytes) {
         int capacity = (int) Math.min(bytes + bytes / 2, ResponseChunks.LARGEST);
         ResponseChunks out = new ResponseChunks(call::allocate, sent == 0 ? FIRST_BYTES : capacity);
+        long sentBefore = sent;
         boolean hasMore = hasEnough() || scan.nextRecords(record -> take(record, out, bytes));
+        CostedCall.examined(call, sent - sentBefore);
         lastChunkBytes = out.size();
         if (hasMore) {
             pass(scan);

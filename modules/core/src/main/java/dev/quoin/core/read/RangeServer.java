@@ -3,6 +3,7 @@ package dev.quoin.core.read;
 import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.kv.KvCounts;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
@@ -243,6 +244,7 @@ public final class RangeServer {
                     slices.measureRest();
                 }
                 boolean isComplete = slices.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true);
+                CostedCall.examined(call, slices.takeExamined());
                 RangeRead.requireWithinMessageLimit(slices.size());
                 if (!isComplete) {
                     if (queues.readers.othersWait() && queues.readers.offer(this)) {
@@ -278,6 +280,7 @@ public final class RangeServer {
         }
 
         private void finish(RangeRead complete) {
+            CostedCall.examined(call, complete.takeExamined());
             List<ByteBuffer> response = complete.finish();
             times.ended(call, query, begun, bytes(response));
             call.send(response);

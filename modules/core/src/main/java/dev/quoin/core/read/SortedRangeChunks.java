@@ -1,6 +1,7 @@
 package dev.quoin.core.read;
 
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
 import dev.quoin.core.kv.ResponseChunks;
@@ -49,6 +50,7 @@ final class SortedRangeChunks implements PacedStream.ChunkSource {
         }
         if (!isSorted) {
             isSorted = read.step(RangeRead.SLICE_KEYS, RangeRead.SLICE_BYTES, true);
+            CostedCall.examined(call, read.takeExamined());
             return false;
         }
         KvRecord fields = new KvRecord();

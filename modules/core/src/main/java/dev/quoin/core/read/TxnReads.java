@@ -3,6 +3,7 @@ package dev.quoin.core.read;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.support.ResourceQueue.Permit;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.kv.Leases;
 import dev.quoin.core.kv.RangeQuery;
 import dev.quoin.core.kv.RangeRead;
@@ -139,10 +140,12 @@ public final class TxnReads {
     private boolean respond(Call call, TxnRequest txn, StoreView view, long maxBytes) {
         byte[] response;
         try (ResponseLimit limit = new ResponseLimit(queues.heap, true, maxBytes)) {
-            response = TxnExecution.reading(view, txn, limit).run(headers::encode);
+            TxnExecution execution = TxnExecution.reading(view, txn, limit);
+            response = execution.run(headers::encode);
             if (limit.omitsRecords()) {
                 return false;
             }
+            CostedCall.examined(call, execution.examinedKeys());
         }
         call.complete(ByteBuffer.wrap(response));
         return true;

@@ -10,6 +10,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.auth.rules.CallKind;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.MemberInfo;
 import dev.quoin.core.health.Condition;
@@ -311,9 +312,9 @@ public final class Relay {
             shownIndex = Math.max(shownIndex, reply.applied());
             shown.accept(reply.revision());
             if (reply.code() != StatusCode.OK) {
-                end(() -> call.fail(reply.code(), reply.text()));
+                endRelayed(() -> call.fail(reply.code(), reply.text()));
             } else if (reply.size() <= reply.chunk().remaining()) {
-                end(() -> call.complete(reply.chunk()));
+                endRelayed(() -> call.complete(reply.chunk()));
             } else if (reply.handle() != 0 && reserve(reply.size())) {
                 collect(url, ByteBuffer.allocate(reply.size()), reply);
             } else {
@@ -327,7 +328,7 @@ public final class Relay {
             } else if (response.put(reply.chunk()).hasRemaining()) {
                 fetch(url, reply.handle(), next -> collect(url, response, next));
             } else {
-                end(() -> call.complete(response.flip()));
+                endRelayed(() -> call.complete(response.flip()));
             }
         }
 
@@ -346,6 +347,16 @@ public final class Relay {
             } else {
                 end(() -> call.fail(code, text));
             }
+        }
+
+        /** Ends the call with the leader's response. The leader has counted its cost. */
+        private void endRelayed(Runnable respond) {
+            end(() -> {
+                if (call instanceof CostedCall costed) {
+                    costed.markRelayed();
+                }
+                respond.run();
+            });
         }
 
         private void end(Runnable respond) {

@@ -9,13 +9,20 @@ import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.caller.CallObserver;
+import dev.quoin.core.cost.CostTable;
+import dev.quoin.core.cost.RequestShape;
+import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.method.EtcdMethods;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The pipeline stage that collects metrics on calls, and starts their audit and trace observers. Thread-safe. */
+/**
+ * The pipeline stage that collects the metrics and the costs of calls, and starts their audit and trace observers.
+ * Thread-safe.
+ */
 public final class ApiMeters {
     private static final String VERSION = "client-api-version";
     private static final String UNKNOWN = "unknown";
@@ -27,8 +34,9 @@ public final class ApiMeters {
     final LongAdder sentBytes = new LongAdder();
     final SlowCallLog slowCalls;
     final RefusalLog refusals = new RefusalLog();
+    final CostTable costs;
     private final Meters meters;
-    private final KeyPrefixes prefixes;
+    private final ThreadLocal<RequestShape> shapes = ThreadLocal.withInitial(RequestShape::new);
     private final CallObservers observers;
     /** Filled before the first call and not modified afterwards. Calls of all origins share a method's meter. */
     private final Map<EtcdMethods, MethodMeter> methods = new EnumMap<>(EtcdMethods.class);
@@ -36,9 +44,9 @@ public final class ApiMeters {
     private final Map<String, LongAdder> unaryVersions = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> streamVersions = new ConcurrentHashMap<>();
 
-    public ApiMeters(Host host, MeteringOptions options, CallObservers observers) {
+    public ApiMeters(Host host, MeteringOptions options, CallObservers observers, CostTable costs) {
         this.observers = observers;
-        prefixes = new KeyPrefixes(options.keyPrefixes());
+        this.costs = costs;
         clock = host.clock();
         meters = host.meters();
         slowCalls = new SlowCallLog(options.slowUnary(), observers.callers());
@@ -61,9 +69,22 @@ public final class ApiMeters {
         methods.values().forEach(MethodMeter::register);
     }
 
-    /** Returns the request counts by key prefix. */
-    public KeyPrefixes prefixes() {
-        return prefixes;
+    public CostTable costs() {
+        return costs;
+    }
+
+    /** Returns the shape of a request, which is valid until this thread reads the next one. */
+    RequestShape shapeOf(EtcdMethods method, ByteBuffer request) {
+        return shapes.get().read(method, request);
+    }
+
+    /** Returns the user to charge for a call, or an empty string if it has no valid credentials. */
+    String userOf(Call call) {
+        try {
+            return observers.callers().of(call).username();
+        } catch (RequestException e) {
+            return "";
+        }
     }
 
     /** Links this stage to {@code next}. */
@@ -75,9 +96,8 @@ public final class ApiMeters {
             receivedBytes.add(request.remaining());
             client(call, "unary", unaryVersions);
             CallObserver observer = source == null ? null : source.begun(call, request);
-            KeyPrefixes.Count prefix = prefixes.of(method, request);
-            byte[] key = SlowCallLog.firstKey(method, request);
-            next.handle(new MeteredCall(call, this, meter, prefix, key, request.remaining(), observer), request);
+            RequestShape shape = shapeOf(method, request);
+            next.handle(new MeteredCall(call, this, meter, shape, request.remaining(), observer), request);
         };
     }
 

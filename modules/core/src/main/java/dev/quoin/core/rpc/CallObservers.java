@@ -51,9 +51,13 @@ public final class CallObservers {
         };
     }
 
-    /** Returns the caller, tagged by the call's observer if it has one. */
+    /** Records the caller of a call, and returns it, tagged by the call's observer if it has one. */
     static Caller tagCaller(Call call, Caller caller) {
-        CallObserver observer = call instanceof MeteredCall metered ? metered.observer() : null;
+        if (!(call instanceof MeteredCall metered)) {
+            return caller;
+        }
+        metered.identified(caller);
+        CallObserver observer = metered.observer();
         return observer == null ? caller : observer.tagCaller(caller);
     }
 

@@ -5,6 +5,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.HeldRequest;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.propose.Waiter;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Outcome;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A call that delegates to another call; subclasses override some methods. It also serves as the {@link Waiter} for the
  * request that the call proposes, which saves one allocation per put.
  */
-public abstract class ForwardedCall implements Call, Waiter {
+public abstract class ForwardedCall implements Call, Waiter, CostedCall {
     /** The delegate. */
     protected final Call call;
 
@@ -33,6 +34,23 @@ public abstract class ForwardedCall implements Call, Waiter {
     @Override
     public final void done(Outcome outcome) {
         CallResponses.send(this, outcome);
+    }
+
+    @Override
+    public void addExaminedKeys(long keys) {
+        CostedCall.examined(call, keys);
+    }
+
+    @Override
+    public void markRelayed() {
+        if (call instanceof CostedCall costed) {
+            costed.markRelayed();
+        }
+    }
+
+    @Override
+    public @Nullable String chargedUser() {
+        return call instanceof CostedCall costed ? costed.chargedUser() : null;
     }
 
     @Override

@@ -3,45 +3,66 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.caller.CallObserver;
+import dev.quoin.core.caller.Caller;
+import dev.quoin.core.cost.Expense;
+import dev.quoin.core.cost.Measure;
+import dev.quoin.core.cost.RequestShape;
+import dev.quoin.core.cost.ResponseFacts;
+import dev.quoin.core.cost.Tally;
+import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A unary call that is counted when it ends, and logged when it was slow. */
-final class MeteredCall extends ForwardedCall {
+/**
+ * A unary call that is counted when it ends, and logged when it was slow. It is its own {@link Expense}, so that the
+ * cost table needs no further object for a call.
+ */
+final class MeteredCall extends ForwardedCall implements Expense {
     private final ApiMeters meters;
     private final MethodMeter meter;
-    private final KeyPrefixes.@Nullable Count prefix;
     private final byte[] key;
+    private final int prefixLength;
+    private final boolean puts;
+    private final boolean deletes;
     private final int requestBytes;
     private final @Nullable CallObserver observer;
     private final long begun;
+    private @Nullable String user;
     private int responseBytes;
+    private long examinedKeys;
+    private long deletedKeys;
+    private long deleteRevision;
+    private long nanos;
+    private boolean isRelayed;
+    private boolean hasFailed;
     private boolean ended;
 
-    /**
-     * Starts metering a call.
-     *
-     * @param prefix the counters of its key prefix, or null
-     * @param key the start of its first key
-     * @param observer its observer, or null
-     */
     MeteredCall(
             Call call,
             ApiMeters meters,
             MethodMeter meter,
-            KeyPrefixes.@Nullable Count prefix,
-            byte[] key,
+            RequestShape shape,
             int requestBytes,
             @Nullable CallObserver observer) {
         super(call);
         this.observer = observer;
         this.meters = meters;
         this.meter = meter;
-        this.prefix = prefix;
-        this.key = key;
+        this.key = shape.key();
+        this.prefixLength = shape.prefixLength();
+        this.puts = shape.puts();
+        this.deletes = shape.deletes();
         this.requestBytes = requestBytes;
         this.begun = meters.clock.nanoTime();
+    }
+
+    /** Records the caller, which saves a second check of the token when the call ends. */
+    void identified(Caller caller) {
+        // An external user may act under a role account, whose name does not identify them.
+        if (!caller.isFromProvider()) {
+            user = caller.username();
+        }
     }
 
     /** Returns the call's observer, or null. */
@@ -56,7 +77,20 @@ final class MeteredCall extends ForwardedCall {
         if (observer != null) {
             observer.responded(message);
         }
+        if ((deletes || meter.method == EtcdMethods.LEASE_GRANT) && !isRelayed && meters.costs.isEnabled()) {
+            readOutcome(message);
+        }
         super.send(message);
+    }
+
+    /** Reads the response to a write, which is always sent as one buffer. */
+    private void readOutcome(ByteBuffer response) {
+        if (deletes) {
+            deletedKeys = ResponseFacts.deletedKeys(meter.method, response);
+            deleteRevision = ResponseFacts.revision(response);
+        } else {
+            meters.costs.leaseGranted(ResponseFacts.grantedLease(response), this);
+        }
     }
 
     @Override
@@ -87,13 +121,16 @@ final class MeteredCall extends ForwardedCall {
         if (!ended) {
             ended = true;
             long now = meters.clock.nanoTime();
-            long nanos = now - begun;
+            nanos = now - begun;
             StatusCode outcome = outcome(code);
             meter.ended(outcome, nanos);
             meters.refusals.ended(call, outcome, message, now);
             meters.sentBytes.add(responseBytes);
-            if (prefix != null) {
-                prefix.add(requestBytes + responseBytes);
+            if (!isRelayed && meters.costs.isEnabled()) {
+                hasFailed = outcome != StatusCode.OK;
+                // The user is resolved here, so that no token is checked under a lock of the table.
+                user = user == null && code == StatusCode.UNAUTHENTICATED ? "" : user();
+                meters.costs.add(this);
             }
             if (meters.slowCalls.admits(nanos, now)) {
                 meters.slowCalls.log(call, key, nanos, code, requestBytes, responseBytes);
@@ -103,6 +140,57 @@ final class MeteredCall extends ForwardedCall {
             }
         }
         super.close(code, message);
+    }
+
+    @Override
+    public void addExaminedKeys(long keys) {
+        examinedKeys += keys;
+    }
+
+    @Override
+    public void markRelayed() {
+        isRelayed = true;
+    }
+
+    @Override
+    public String chargedUser() {
+        return user();
+    }
+
+    @Override
+    public String user() {
+        String known = user;
+        return known == null ? meters.userOf(call) : known;
+    }
+
+    @Override
+    public String methodName() {
+        return meter.name;
+    }
+
+    @Override
+    public byte[] key() {
+        return key;
+    }
+
+    @Override
+    public int prefixLength() {
+        return prefixLength;
+    }
+
+    @Override
+    public void addTo(Tally tally) {
+        boolean waitsForOthers = meter.method == EtcdMethods.LOCK_LOCK || meter.method == EtcdMethods.ELECTION_CAMPAIGN;
+        tally.add(Measure.CALLS, 1);
+        tally.add(Measure.ERRORS, hasFailed ? 1 : 0);
+        tally.add(Measure.NANOS, waitsForOthers ? 0 : nanos);
+        tally.add(Measure.REQUEST_BYTES, requestBytes);
+        tally.add(Measure.RESPONSE_BYTES, responseBytes);
+        tally.add(Measure.WRITTEN_BYTES, puts && !hasFailed ? requestBytes : 0);
+        tally.add(Measure.EXAMINED_KEYS, examinedKeys);
+        if (deletedKeys > 0) {
+            tally.addDeleted(deletedKeys, deleteRevision);
+        }
     }
 
     /**

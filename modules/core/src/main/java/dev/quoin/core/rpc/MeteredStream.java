@@ -14,6 +14,7 @@ final class MeteredStream extends ForwardedCall {
     private final ApiMeters meters;
     private final MethodMeter meter;
     private final @Nullable CallObserver observer;
+    private final StreamCosts costs;
     private final long begun;
     private final AtomicBoolean ended = new AtomicBoolean();
 
@@ -30,6 +31,7 @@ final class MeteredStream extends ForwardedCall {
         this.observer = observer;
         this.meters = meters;
         this.meter = meter;
+        this.costs = new StreamCosts(call, meters, meter);
         this.begun = meters.clock.nanoTime();
     }
 
@@ -68,6 +70,17 @@ final class MeteredStream extends ForwardedCall {
             meter.sent();
         }
         meters.sentBytes.add(bytes);
+        costs.sent(bytes);
+    }
+
+    @Override
+    public void addExaminedKeys(long keys) {
+        costs.examined(keys);
+    }
+
+    @Override
+    public String chargedUser() {
+        return costs.user();
     }
 
     @Override
@@ -80,6 +93,7 @@ final class MeteredStream extends ForwardedCall {
         if (ended.compareAndSet(false, true)) {
             long now = meters.clock.nanoTime();
             meter.ended(code, now - begun);
+            costs.ended(code, now - begun);
             meters.refusals.ended(call, code, text, now);
             if (observer != null) {
                 observer.ended(code, text, now, now - begun);
@@ -94,6 +108,7 @@ final class MeteredStream extends ForwardedCall {
             public void onMessage(ByteBuffer message) {
                 meter.received();
                 meters.receivedBytes.add(message.remaining());
+                costs.received(message);
                 if (observer != null) {
                     observer.received(message);
                 }

@@ -3,6 +3,7 @@ package dev.quoin.core.rpc;
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.cost.CostKey;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.method.MethodKind;
 import java.util.concurrent.atomic.LongAdder;
@@ -16,8 +17,11 @@ final class MethodMeter {
     private static final StatusCode[] CODES = StatusCode.values();
     private static final double[] SECONDS = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10};
 
+    final EtcdMethods method;
+    /** The name in the cost table. */
+    final String name;
+
     private final Meters meters;
-    private final EtcdMethods method;
     private final LongAdder started = new LongAdder();
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
@@ -30,6 +34,7 @@ final class MethodMeter {
     MethodMeter(Meters meters, EtcdMethods method) {
         this.meters = meters;
         this.method = method;
+        this.name = CostKey.methodName(method);
         for (int i = 0; i < handled.length; i++) {
             handled[i] = new LongAdder();
         }

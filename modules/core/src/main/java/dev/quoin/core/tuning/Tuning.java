@@ -39,6 +39,8 @@ import dev.quoin.api.host.Knobs;
  *     the memory, but after a pause, each key needs one lookup again
  * @param verifyRecordCache whether each hit of that cache is compared with the backend, and a difference stops the
  *     member. This removes the cache's gain, so only tests set it
+ * @param costTable whether calls are counted in the cost table. This is a feature and not an optimization; the switch
+ *     exists to measure its CPU time
  * @param stepRows the rows per step of a compaction or of building the version index. A step blocks writes for well
  *     under 1 ms, unless a compaction must keep pace with heavy writes. Like the other batch sizes below, this is a
  *     knob so that small tests cross it, and is at least 1
@@ -68,6 +70,7 @@ public record Tuning(
         int recordCacheBytes,
         int recordCacheTrimMillis,
         boolean verifyRecordCache,
+        boolean costTable,
         int stepRows,
         int sliceKeys,
         int leaseBatch,
@@ -97,6 +100,7 @@ public record Tuning(
                 knobs.number("core.record-cache-bytes", 512 << 20),
                 knobs.number("core.record-cache-trim-millis", 10_000),
                 knobs.number("core.verify-record-cache", 0) != 0,
+                knobs.isOn("core.cost-table"),
                 Math.max(1, knobs.number("core.step-rows", 100)),
                 Math.max(1, knobs.number("core.slice-keys", 4096)),
                 Math.max(1, knobs.number("core.lease-batch", 5000)),

@@ -9,6 +9,7 @@ import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.watchers.HeldWatch;
 import dev.quoin.protocol.watchers.WatcherListResponse;
 import java.util.Collection;
+import java.util.function.BiConsumer;
 
 /** Lists the watches on this member and their clients. Thread-safe. */
 public final class WatchLister {
@@ -32,6 +33,22 @@ public final class WatchLister {
     /** Responds to a call with the list. */
     public void list(Call call) {
         hub.show(streams -> CallResponses.send(call, list(streams)));
+    }
+
+    /** Passes each stream and the ranges of its watches to a visitor, and then runs a task, on the hub's thread. */
+    public void forEachStream(BiConsumer<Call, Iterable<KeyRange>> visitor, Runnable done) {
+        hub.show(streams -> {
+            for (WatchStream stream : streams) {
+                if (!stream.watchers.isEmpty()) {
+                    visitor.accept(
+                            stream.call(),
+                            stream.watchers.values().stream()
+                                    .map(Watcher::range)
+                                    .toList());
+                }
+            }
+            done.run();
+        });
     }
 
     private WatcherListResponse list(Collection<WatchStream> streams) {

@@ -6,6 +6,8 @@ import static dev.quoin.protocol.method.MethodKind.UNARY;
 
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
+import dev.quoin.protocol.cost.CostListRequest;
+import dev.quoin.protocol.cost.CostListResponse;
 import dev.quoin.protocol.election.*;
 import dev.quoin.protocol.health.*;
 import dev.quoin.protocol.lock.*;
@@ -116,6 +118,8 @@ public enum EtcdMethods {
             BIDIRECTIONAL,
             ServerReflectionRequest.class,
             ServerReflectionResponse.class),
+    /** A Quoin extension. */
+    COSTS_LIST("/quoinpb.Costs/List", UNARY, CostListRequest.class, CostListResponse.class),
     /** A Quoin extension. */
     RECORDER_RECORD("/quoinpb.Recorder/Record", SERVER_STREAM, RecordRequest.class, RecordResponse.class),
     /** A Quoin extension. */

@@ -85,7 +85,8 @@ public final class ProcFiles {
         return Double.NaN;
     }
 
-    private static List<String> lines(Path file) {
+    /** Returns the lines of a file, or none if it cannot be read. */
+    static List<String> lines(Path file) {
         try {
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

@@ -5,8 +5,11 @@ import dev.quoin.api.host.Meters;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Implements meters with the Prometheus client library. Thread-safe. */
@@ -21,6 +24,7 @@ public final class PrometheusMeters implements Meters {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Collectors collectors = new Collectors(registry);
     private final Exposition exposition = new Exposition(registry);
+    private final Map<String, Function<List<Label>, Histogram>> taps = new ConcurrentHashMap<>();
     private final boolean extensive;
 
     /**
@@ -108,6 +112,24 @@ public final class PrometheusMeters implements Meters {
         if (!extensive && name.equals(EXTENSIVE)) {
             return value -> {};
         }
-        return collectors.histogram(name, help, bounds, labels)::observe;
+        Histogram exported = collectors.histogram(name, help, bounds, labels)::observe;
+        Function<List<Label>, Histogram> tap = taps.get(name);
+        if (tap == null) {
+            return exported;
+        }
+        Histogram copy = tap.apply(List.of(labels));
+        return value -> {
+            exported.observe(value);
+            copy.observe(value);
+        };
+    }
+
+    /**
+     * Copies the observations of the histograms with a name that are created from now on.
+     *
+     * @param tap returns the receiver for the labels of one histogram
+     */
+    void tap(String name, Function<List<Label>, Histogram> tap) {
+        taps.put(name, tap);
     }
 }

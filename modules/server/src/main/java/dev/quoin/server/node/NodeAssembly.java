@@ -44,6 +44,7 @@ import dev.quoin.server.host.Tuning;
 import dev.quoin.server.metrics.MetricsPage;
 import dev.quoin.server.metrics.ProcessMetricsBinder;
 import dev.quoin.server.metrics.PrometheusMeters;
+import dev.quoin.server.metrics.VitalsMonitor;
 import dev.quoin.server.plugin.PluginCalls;
 import java.net.URI;
 import java.nio.file.Path;
@@ -105,6 +106,7 @@ final class NodeAssembly {
             if (embedding instanceof OwnProcess && HeapSize.softLimit() > 0) {
                 opened.add(ElasticHeap.watch(host, HeapSize.softLimit()));
             }
+            VitalsMonitor monitor = opened.add(VitalsMonitor.start(host, host.meters()));
             audit = audit();
             TracingProvider tracer = providers.tracing();
             tracing = tracer == null ? null : opened.add(plugins.tracing(tracer));
@@ -119,6 +121,7 @@ final class NodeAssembly {
             node = opened.add(node(home, store, hub));
             admission.observe(new PeerView(node, hub, home.plan().identity().clusterId()), node.registeredPeerUrls());
             host.syncStoreThrough(node::syncStore);
+            node.setProcessVitals(monitor.vitals());
             if (embedding instanceof OwnProcess) {
                 HeapAccounts.setForProcess(node.heap());
             }
@@ -264,7 +267,7 @@ final class NodeAssembly {
     }
 
     private void registerMetrics() {
-        ServerMetrics.prefixes(host.meters(), node.calls().prefixes());
+        ServerMetrics.prefixes(host.meters(), node.calls().costs());
         host.meters().beforeFirstScrape(node.calls()::register);
         ServerMetrics.damagedCopies(host.meters(), options.identity());
         host.meters().beforeFirstScrape(() -> ServerMetrics.quotas(host.meters(), node.quotaMetrics()));

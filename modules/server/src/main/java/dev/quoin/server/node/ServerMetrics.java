@@ -3,8 +3,9 @@ package dev.quoin.server.node;
 import dev.quoin.api.config.ConfigValues;
 import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
+import dev.quoin.core.cost.CostTable;
+import dev.quoin.core.cost.CostTable.PrefixTotal;
 import dev.quoin.core.quota.QuotaMetric;
-import dev.quoin.core.rpc.KeyPrefixes;
 import dev.quoin.server.config.FeatureGates;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.data.DamagedFiles;
@@ -18,22 +19,22 @@ import java.util.function.ToLongFunction;
 final class ServerMetrics {
     private ServerMetrics() {}
 
-    static void prefixes(PrometheusMeters meters, KeyPrefixes prefixes) {
+    static void prefixes(PrometheusMeters meters, CostTable costs) {
         meters.changing(
                 "quoin_key_prefix_requests_total",
                 "Requests for keys with the busiest prefixes.",
                 "prefix",
-                () -> values(prefixes, KeyPrefixes.Count::requests));
+                () -> values(costs, PrefixTotal::requests));
         meters.changing(
                 "quoin_key_prefix_bytes_total",
                 "Bytes of requests for keys with the busiest prefixes, and of their responses.",
                 "prefix",
-                () -> values(prefixes, KeyPrefixes.Count::bytes));
+                () -> values(costs, PrefixTotal::bytes));
     }
 
-    private static Map<String, Double> values(KeyPrefixes prefixes, ToLongFunction<KeyPrefixes.Count> figure) {
+    private static Map<String, Double> values(CostTable costs, ToLongFunction<PrefixTotal> figure) {
         Map<String, Double> values = new LinkedHashMap<>();
-        prefixes.busiest().forEach(count -> values.put(count.prefix(), (double) figure.applyAsLong(count)));
+        costs.busiestPrefixes().forEach((prefix, total) -> values.put(prefix, (double) figure.applyAsLong(total)));
         return values;
     }
 

@@ -113,6 +113,7 @@ final class MaintenanceClient extends Client {
                 EtcdMethods.MAINTENANCE_DOWNGRADE,
                 EtcdMethods.QUOTAS_LIST,
                 EtcdMethods.WATCHERS_LIST,
+                EtcdMethods.COSTS_LIST,
                 EtcdMethods.RECORDER_RECORD,
                 EtcdMethods.HEALTH_CHECK,
                 EtcdMethods.HEALTH_LIST,

@@ -36,7 +36,7 @@ class ReflectionTest {
                     .extracting(ServiceResponse::getName)
                     .contains("etcdserverpb.KV", "v3lockpb.Lock", "grpc.reflection.v1.ServerReflection")
                     .contains("quoinpb.Quotas")
-                    .hasSize(14);
+                    .hasSize(15);
         }
     }
 

@@ -103,6 +103,7 @@ final class CanceledRequests {
                     HEALTH_LIST,
                     HEALTH_WATCH,
                     RECORDER_RECORD,
+                    COSTS_LIST,
                     WATCHERS_LIST,
                     QUOTAS_LIST -> List.of("");
         };

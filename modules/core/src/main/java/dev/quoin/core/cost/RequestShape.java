@@ -1,0 +1,147 @@
+package dev.quoin.core.cost;
+
+import dev.quoin.core.store.Keys;
+import dev.quoin.core.wire.WireException;
+import dev.quoin.core.wire.WireReader;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.Compare;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RequestOp;
+import dev.quoin.protocol.rpc.TxnRequest;
+import dev.quoin.protocol.rpc.WatchRequest;
+import java.nio.ByteBuffer;
+
+/**
+ * Finds the main key of an encoded request, and the kinds of its writes. The main key of a transaction is that of its
+ * first write, or else its first key, because a comparison often names a lock. One thread may reuse an instance.
+ */
+public final class RequestShape {
+    /** The numbers that ranges, deletions and watches share. A put has the same number for its key. */
+    private static final int KEY = RangeRequest.KEY_FIELD_NUMBER;
+
+    private static final int RANGE_END = RangeRequest.RANGE_END_FIELD_NUMBER;
+    private static final int NO_FIELD = -1;
+    /** Bounds the recursion. Transactions that are nested deeper are ignored. */
+    private static final int MAX_DEPTH = 8;
+
+    private byte[] key = Keys.EMPTY;
+    private int prefixLength;
+    private boolean puts;
+    private boolean deletes;
+
+    // The position of the message that has the main key, and the numbers of its fields.
+    private int from;
+    private int to;
+    private int keyField;
+    private int endField;
+
+    /** Reads a request without moving its position. A malformed request has no key; its handler reports it. */
+    public RequestShape read(EtcdMethods method, ByteBuffer request) {
+        key = Keys.EMPTY;
+        prefixLength = 0;
+        puts = method == EtcdMethods.KV_PUT;
+        deletes = method == EtcdMethods.KV_DELETE_RANGE;
+        keyField = NO_FIELD;
+        try {
+            switch (method) {
+                case KV_PUT -> choose(request.position(), request.limit(), KEY, NO_FIELD);
+                case KV_RANGE, KV_RANGE_STREAM, KV_DELETE_RANGE ->
+                    choose(request.position(), request.limit(), KEY, RANGE_END);
+                case KV_TXN -> txn(request, request.position(), request.limit(), 0);
+                case WATCH -> watch(request);
+                default -> {}
+            }
+            if (keyField != NO_FIELD) {
+                readKey(request);
+            }
+        } catch (WireException e) {
+            key = Keys.EMPTY;
+        }
+        return this;
+    }
+
+    private void choose(int messageFrom, int messageTo, int messageKeyField, int messageEndField) {
+        from = messageFrom;
+        to = messageTo;
+        keyField = messageKeyField;
+        endField = messageEndField;
+    }
+
+    private void watch(ByteBuffer request) {
+        WireReader fields = new WireReader().reset(request);
+        if (fields.next() && fields.field() == WatchRequest.CREATE_REQUEST_FIELD_NUMBER) {
+            choose(fields.from(), fields.to(), KEY, RANGE_END);
+        }
+    }
+
+    private void txn(ByteBuffer request, int txnFrom, int txnTo, int depth) {
+        WireReader fields = new WireReader().reset(request, txnFrom, txnTo);
+        while (fields.next()) {
+            int field = fields.field();
+            if (field == TxnRequest.SUCCESS_FIELD_NUMBER || field == TxnRequest.FAILURE_FIELD_NUMBER) {
+                operation(request, fields.from(), fields.to(), depth);
+            } else if (field == TxnRequest.COMPARE_FIELD_NUMBER && keyField == NO_FIELD) {
+                choose(fields.from(), fields.to(), Compare.KEY_FIELD_NUMBER, Compare.RANGE_END_FIELD_NUMBER);
+            }
+        }
+    }
+
+    private void operation(ByteBuffer request, int operationFrom, int operationTo, int depth) {
+        WireReader operation = new WireReader().reset(request, operationFrom, operationTo);
+        if (!operation.next()) {
+            return;
+        }
+        int kind = operation.field();
+        boolean isPut = kind == RequestOp.REQUEST_PUT_FIELD_NUMBER;
+        boolean isDeletion = kind == RequestOp.REQUEST_DELETE_RANGE_FIELD_NUMBER;
+        if (kind == RequestOp.REQUEST_TXN_FIELD_NUMBER) {
+            if (depth < MAX_DEPTH) {
+                txn(request, operation.from(), operation.to(), depth + 1);
+            }
+        } else if (keyField == NO_FIELD || ((isPut || isDeletion) && !puts && !deletes)) {
+            choose(operation.from(), operation.to(), KEY, isPut ? NO_FIELD : RANGE_END);
+        }
+        puts |= isPut;
+        deletes |= isDeletion;
+    }
+
+    private void readKey(ByteBuffer request) {
+        WireReader fields = new WireReader().reset(request, from, to);
+        int keyFrom = 0;
+        int keyTo = 0;
+        int endFrom = 0;
+        int endTo = 0;
+        while (fields.next()) {
+            if (fields.field() == keyField) {
+                keyFrom = fields.from();
+                keyTo = fields.to();
+            } else if (fields.field() == endField) {
+                endFrom = fields.from();
+                endTo = fields.to();
+            }
+        }
+        key = new byte[Math.min(keyTo - keyFrom, KeyPrefix.MAX_BYTES)];
+        request.get(keyFrom, key);
+        int shared = endFrom == endTo ? key.length : KeyPrefix.sharedBytes(key, request, endFrom, endTo);
+        prefixLength = KeyPrefix.length(key, shared);
+    }
+
+    /** Returns a copy of the start of the main key, because the request is gone when the call ends. */
+    public byte[] key() {
+        return key;
+    }
+
+    public int prefixLength() {
+        return prefixLength;
+    }
+
+    /** Returns true if the request may put keys. */
+    public boolean puts() {
+        return puts;
+    }
+
+    /** Returns true if the request may delete keys. */
+    public boolean deletes() {
+        return deletes;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.quoin.core.cost;
+
+import dev.quoin.core.wire.WireReader;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.DeleteRangeResponse;
+import dev.quoin.protocol.rpc.LeaseGrantResponse;
+import dev.quoin.protocol.rpc.ResponseHeader;
+import dev.quoin.protocol.rpc.ResponseOp;
+import dev.quoin.protocol.rpc.TxnResponse;
+import java.nio.ByteBuffer;
+
+/** Reads single fields of this member's encoded responses, without moving their position. */
+public final class ResponseFacts {
+    private static final int MAX_DEPTH = 8;
+
+    private ResponseFacts() {}
+
+    /** Returns the number of keys that a deletion or a transaction has deleted. */
+    public static long deletedKeys(EtcdMethods method, ByteBuffer response) {
+        return method == EtcdMethods.KV_TXN
+                ? deletedByTxn(response, response.position(), response.limit(), 0)
+                : number(response, response.position(), response.limit(), DeleteRangeResponse.DELETED_FIELD_NUMBER);
+    }
+
+    private static long deletedByTxn(ByteBuffer response, int from, int to, int depth) {
+        long deleted = 0;
+        WireReader fields = new WireReader().reset(response, from, to);
+        WireReader result = new WireReader();
+        while (depth <= MAX_DEPTH && fields.next()) {
+            if (fields.field() == TxnResponse.RESPONSES_FIELD_NUMBER
+                    && result.reset(response, fields.from(), fields.to()).next()) {
+                deleted += switch (result.field()) {
+                    case ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER ->
+                        number(response, result.from(), result.to(), DeleteRangeResponse.DELETED_FIELD_NUMBER);
+                    case ResponseOp.RESPONSE_TXN_FIELD_NUMBER ->
+                        deletedByTxn(response, result.from(), result.to(), depth + 1);
+                    default -> 0;
+                };
+            }
+        }
+        return deleted;
+    }
+
+    /** Returns the revision in the header, which is the first field of every response. */
+    public static long revision(ByteBuffer response) {
+        WireReader fields = new WireReader().reset(response);
+        return fields.next() && fields.field() == TxnResponse.HEADER_FIELD_NUMBER
+                ? number(response, fields.from(), fields.to(), ResponseHeader.REVISION_FIELD_NUMBER)
+                : 0;
+    }
+
+    public static long grantedLease(ByteBuffer response) {
+        return number(response, response.position(), response.limit(), LeaseGrantResponse.ID_FIELD_NUMBER);
+    }
+
+    private static long number(ByteBuffer message, int from, int to, int field) {
+        WireReader fields = new WireReader().reset(message, from, to);
+        while (fields.next()) {
+            if (fields.field() == field) {
+                return fields.number();
+            }
+        }
+        return 0;
+    }
+}
