@@ -14,6 +14,7 @@ import dev.quoin.ctl.command.cluster.EndpointCommand;
 import dev.quoin.ctl.command.cluster.MemberCommand;
 import dev.quoin.ctl.command.cluster.MoveLeaderCommand;
 import dev.quoin.ctl.command.cluster.SnapshotCommand;
+import dev.quoin.ctl.command.diagnose.DiagnoseCommand;
 import dev.quoin.ctl.command.kv.CompactionCommand;
 import dev.quoin.ctl.command.kv.DelCommand;
 import dev.quoin.ctl.command.kv.GetCommand;
@@ -72,6 +73,7 @@ final class Commands {
                 RoleCommand.command(),
                 UserCommand.command(),
                 TopCommand.command(),
+                DiagnoseCommand.command(),
                 LsCommand.command(),
                 DiffCommand.command(),
                 RevertCommand.command(),

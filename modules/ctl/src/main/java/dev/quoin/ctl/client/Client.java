@@ -14,6 +14,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
@@ -65,6 +66,17 @@ public final class Client implements AutoCloseable {
             client.close();
             throw e;
         }
+        return client;
+    }
+
+    /**
+     * Opens a client for other endpoints of the same cluster. It starts with this client's token, so it needs no login,
+     * which would fail if the member is down.
+     */
+    public Client openAt(List<String> endpoints) throws TlsException {
+        ClientConfig other = config.at(endpoints);
+        Client client = new Client(other, Channels.open(other));
+        client.token = token;
         return client;
     }
 

@@ -25,6 +25,7 @@ final class Methods {
             LEASE_TIME_TO_LIVE,
             LEASE_LEASES,
             MEMBER_LIST,
+            COSTS_LIST,
             MAINTENANCE_ALARM,
             MAINTENANCE_STATUS,
             MAINTENANCE_HASH,

@@ -61,6 +61,15 @@ public final class Run {
         }
     }
 
+    /** Opens a client for one member, with the login of a client for its cluster. */
+    public static Client openAt(Client cluster, List<String> endpoints) {
+        try {
+            return cluster.openAt(endpoints);
+        } catch (TlsException e) {
+            throw ExitException.badArguments(String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Returns the exception that ends the command after a failed call. */
     public ExitException failure(int code, String before, RpcException failure) {
         String text = before.isEmpty() ? failure.text() : before + " (" + failure.text() + ")";

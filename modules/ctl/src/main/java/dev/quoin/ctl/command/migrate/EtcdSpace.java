@@ -1,6 +1,7 @@
 package dev.quoin.ctl.command.migrate;
 
 import dev.quoin.cli.text.HumanBytes;
+import dev.quoin.ctl.run.MemberPage;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.protocol.rpc.StatusResponse;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class EtcdSpace {
         if (!status.getVersion().equals(CAPPED_VERSION) || status.getDbSizeInUse() < status.getDbSize()) {
             return OptionalLong.of(status.getDbSizeInUse());
         }
-        Matcher metric = IN_USE.matcher(MemberPage.read(run, member, "/metrics", MAX_METRICS_BYTES));
+        Matcher metric = IN_USE.matcher(MemberPage.read(run, member.endpoint(), "/metrics", MAX_METRICS_BYTES));
         return metric.find() ? OptionalLong.of((long) Double.parseDouble(metric.group(1))) : OptionalLong.empty();
     }
 

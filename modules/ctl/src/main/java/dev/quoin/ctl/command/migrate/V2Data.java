@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.migrate;
 
+import dev.quoin.ctl.run.MemberPage;
 import dev.quoin.ctl.run.Run;
 
 /**
@@ -14,6 +15,7 @@ final class V2Data {
 
     static boolean isServedBy(Run run, MemberState member) {
         return member.runs(Program.ETCD)
-                && MemberPage.read(run, member, "/v2/keys/", PREFIX_BYTES).contains("\"nodes\":[");
+                && MemberPage.read(run, member.endpoint(), "/v2/keys/", PREFIX_BYTES)
+                        .contains("\"nodes\":[");
     }
 }

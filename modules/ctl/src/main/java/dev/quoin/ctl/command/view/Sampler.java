@@ -3,7 +3,6 @@ package dev.quoin.ctl.command.view;
 import com.google.protobuf.ByteString;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.ClientConfig;
 import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.command.view.Sample.MemberSample;
@@ -26,8 +25,6 @@ final class Sampler implements AutoCloseable {
             .thenComparing(MemberSample::name)
             .thenComparing(MemberSample::endpoint);
 
-    private final Run run;
-    private final ClientConfig config;
     private final Duration timeout;
     private final Client cluster;
     private final PolledQuery<List<Member>> list = new PolledQuery<>(this::members);
@@ -39,16 +36,10 @@ final class Sampler implements AutoCloseable {
     /** The client and the status query for one member. */
     private record Probe(Client client, PolledQuery<MemberSample> status) {}
 
-    /**
-     * Connects to the cluster and fetches the member list.
-     *
-     * @param timeout the timeout of each call
-     */
-    Sampler(Run run, ClientConfig config, Duration timeout) throws RpcException {
-        this.run = run;
-        this.config = config;
-        this.timeout = timeout;
-        this.cluster = run.open(config);
+    /** Fetches the member list. The sampler shares the login of {@code cluster}, and does not close that client. */
+    Sampler(Run run, Client cluster) throws RpcException {
+        this.timeout = run.flags().duration("command-timeout");
+        this.cluster = cluster;
         this.members = list(run.limit());
     }
 
@@ -94,7 +85,7 @@ final class Sampler implements AutoCloseable {
 
     private Probe probes(Member member) {
         return probes.computeIfAbsent(member, fresh -> {
-            Client client = run.open(config.at(List.of(Raw.ofText(member.getClientURLs(0)))));
+            Client client = Run.openAt(cluster, List.of(Raw.ofText(member.getClientURLs(0))));
             return new Probe(client, new PolledQuery<>(() -> queryStatus(member, client)));
         });
     }
@@ -182,6 +173,5 @@ final class Sampler implements AutoCloseable {
     @Override
     public void close() {
         probes.values().forEach(each -> each.client().close());
-        cluster.close();
     }
 }

@@ -1,24 +1,30 @@
 package dev.quoin.ctl.command.view;
 
+import dev.quoin.api.internal.Json;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.ClientConfig;
 import dev.quoin.ctl.client.RpcException;
+import dev.quoin.ctl.command.cost.CostRanking;
+import dev.quoin.ctl.command.cost.CostReader;
+import dev.quoin.ctl.command.cost.Display;
+import dev.quoin.ctl.command.cost.Times;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Reason;
 import java.io.Console;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code top} command, which shows a live view of a cluster's members. */
+/** The {@code top} command, which shows a live view of a cluster's members, and of the load of its clients. */
 public final class TopCommand {
     private static final Duration SHORTEST = Duration.ofMillis(100);
     /** The maximum time that an unresponsive member can delay a screen refresh. */
@@ -27,36 +33,47 @@ public final class TopCommand {
     private TopCommand() {}
 
     public static Command command() {
-        return new Command("top", "", "Shows a live view of the members")
+        return new Command("top", "", "Shows a live view of the members and their clients")
                 .describe("Shows each member's role and lag, and the cluster's "
                         + "rates, latencies and alarms. Refreshes until you press q. "
-                        + "If the output is not a terminal, prints once.")
+                        + "If the output is not a terminal, prints once. "
+                        + "With --by, also shows the heaviest clients of all members, which needs the role root.")
                 .in(Groups.OVERVIEW)
                 .flags(
                         Flag.duration("interval", "2s", "refresh interval"),
                         Flag.bool("once", "print once and exit"),
-                        Flag.bool("prefixes", "show which keys change most (watches all keys)"))
+                        Flag.string("by", "", "show costs by user, client, prefix, method, or all four"),
+                        Flag.string("at", "", "print the costs of a minute in the last two hours: " + Times.FORMS),
+                        Flag.duration("window", "1m", "print the average costs of this period"),
+                        Flag.string("sort", "", "the column to sort the costs by: " + TopCosts.sortValues()),
+                        Flag.number("limit", 20, "the maximum number of rows of costs"),
+                        Flag.bool("prefixes", "short for --by=prefix"))
                 .does(arguments -> top(new Run(arguments)));
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
     private static void top(Run run) {
         run.arguments().expect(0, 0, "top takes no arguments");
         Duration interval = run.flags().duration("interval");
         if (interval.compareTo(SHORTEST) < 0) {
             throw ExitException.badArguments("--interval must be at least 100ms");
         }
-        // Read the configuration once, because it may prompt for a password.
-        ClientConfig config = run.config();
-        Duration timeout = run.flags().duration("command-timeout");
-        try (Sampler sampler = new Sampler(run, config, timeout);
-                Client watching = run.open(config)) {
-            BusyPrefixes busy = run.flags().on("prefixes") ? new BusyPrefixes(watching) : null;
-            Console console = System.console();
-            if (run.flags().on("once") || console == null || !console.isTerminal()) {
-                once(run, sampler, busy, interval, timeout);
-            } else {
-                live(sampler, busy, interval);
+        boolean isJson = Display.isJson(run);
+        CostRanking.Options options = TopCosts.options(run.flags());
+        Instant at = run.flags().isGiven("at") ? Times.parse(run.flags().text("at"), Instant.now()) : null;
+        try (Client cluster = run.open();
+                CostReader reader = new CostReader(run, cluster)) {
+            TopCosts costs = options == null ? null : new TopCosts(reader, options);
+            if (costs != null && at != null) {
+                TopCosts.Report report = costs.at(at, run.flags().duration("window"));
+                print(run, isJson ? List.of(Json.of(Map.of("costs", report.fields()))) : report.lines());
+                return;
+            }
+            try (Sampler sampler = new Sampler(run, cluster)) {
+                if (isJson || run.flags().on("once") || run.flags().isGiven("window") || !isTerminal()) {
+                    once(run, sampler, costs, interval);
+                } else {
+                    live(sampler, costs, interval);
+                }
             }
         } catch (RpcException e) {
             throw run.failure(ExitCode.ERROR, "", e);
@@ -67,33 +84,62 @@ public final class TopCommand {
         }
     }
 
-    private static List<String> prefixes(@Nullable BusyPrefixes busy) {
-        return busy == null ? List.of() : busy.lines();
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
+    private static boolean isTerminal() {
+        Console console = System.console();
+        return console != null && console.isTerminal();
     }
 
-    private static void once(Run run, Sampler sampler, @Nullable BusyPrefixes busy, Duration interval, Duration timeout)
+    private static void print(Run run, List<String> lines) {
+        lines.forEach(line -> run.out().println(Raw.ofText(line)));
+    }
+
+    private static void once(Run run, Sampler sampler, @Nullable TopCosts costs, Duration interval)
             throws InterruptedException {
+        Duration timeout = run.flags().duration("command-timeout");
         Sample first = sampler.take(timeout, timeout);
         TimeUnit.NANOSECONDS.sleep(interval.toNanos());
-        TopScreen.lines(first, sampler.take(timeout, timeout), prefixes(busy))
-                .forEach(line -> run.out().println(Raw.ofText(line)));
+        Sample second = sampler.take(timeout, timeout);
+        TopCosts.Report report = costs == null ? null : costs.recent(run.flags().duration("window"));
+        if (Display.isJson(run)) {
+            Map<String, Object> fields = TopScreen.fields(first, second);
+            if (report != null) {
+                fields.put("costs", report.fields());
+            }
+            print(run, List.of(Json.of(fields)));
+        } else {
+            print(run, TopScreen.lines(first, second, report == null ? List.of() : report.lines()));
+        }
     }
 
-    private static void live(Sampler sampler, @Nullable BusyPrefixes busy, Duration interval)
+    private static void live(Sampler sampler, @Nullable TopCosts costs, Duration interval)
             throws IOException, InterruptedException {
         Sample last = sampler.take(interval, interval);
         Duration wait = interval.compareTo(LONGEST_WAIT) < 0 ? interval : LONGEST_WAIT;
+        PolledQuery<List<String>> costLines = new PolledQuery<>(() -> costLines(costs, interval));
         int signal;
         try (LiveScreen screen = new LiveScreen()) {
             do {
+                costLines.start();
+                long until = System.nanoTime() + wait.toNanos();
                 Sample now = sampler.take(wait, interval);
-                screen.draw(TopScreen.lines(last, now, prefixes(busy)));
+                // The table states its period, so an old one may stay while a member does not respond.
+                List<String> below = costLines.result(until, Duration.ofMinutes(1), _ -> List.of("reading the costs"));
+                screen.draw(TopScreen.lines(last, now, below));
                 last = now;
             } while (screen.waits(interval));
             signal = screen.signal();
         }
         if (signal > 0) {
             throw ExitException.silent(128 + signal);
+        }
+    }
+
+    private static List<String> costLines(@Nullable TopCosts costs, Duration interval) {
+        try {
+            return costs == null ? List.of() : costs.sinceLastRefresh(interval).lines();
+        } catch (ExitException e) {
+            return List.of(String.valueOf(e.text()));
         }
     }
 }

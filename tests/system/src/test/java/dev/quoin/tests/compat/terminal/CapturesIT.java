@@ -93,7 +93,11 @@ class CapturesIT {
         try (TerminalSession terminal = quoinctl("top", "--interval=1s", "--prefixes")) {
             String screen = terminal.await(
                     "members and changes", text -> text.contains("members 3 of 3") && text.contains("/app/"));
-            new Capture("top").check("quoinctl top --prefixes", screen);
+            // The rows of the cost table vary between runs.
+            new Capture("top")
+                    .check(
+                            "quoinctl top",
+                            screen.substring(0, screen.indexOf("costs from")).strip());
             terminal.type("q");
             assertThat(terminal.exitCode()).isZero();
         } finally {

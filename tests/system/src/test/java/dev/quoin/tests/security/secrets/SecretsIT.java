@@ -369,18 +369,7 @@ class SecretsIT {
                         "{'key':'a2V5','lease':1,'value':'%s'}".formatted(encoded("a refused value")),
                         token))
                 .contains("lease not found");
-        List<String> words = List.of(
-                "--debug",
-                "--command-timeout=1m",
-                "--endpoints=" + node.ports().clientUrl(),
-                "--user=root:" + password,
-                "put",
-                "key",
-                markers.create("a value from quoinctl"));
-        CommandResult result = Product.command("quoinctl", words)
-                .with("ETCDCTL_MISSPELLED_PASSWORD", markers.create("an unknown variable"))
-                .run("", Product.TIMEOUT);
-        leaks.addAll(markers.in("quoinctl --debug", result.expectSuccess().toString()));
+        leaks.addAll(new QuoinctlRuns(markers, node, password).search(sharedDirectory("support")));
     }
 
     /** Requests every possible page without a login, and returns those that exist. */

@@ -1,23 +1,22 @@
-package dev.quoin.ctl.command.migrate;
+package dev.quoin.ctl.run;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.quoin.ctl.client.Endpoint;
 import dev.quoin.ctl.client.TlsException;
 import dev.quoin.ctl.client.WebTls;
-import dev.quoin.ctl.run.Run;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 
 /** Reads an HTTP page at a member's client URL. */
-final class MemberPage {
+public final class MemberPage {
     private MemberPage() {}
 
     /** Returns the beginning of a page, or an empty string if the page cannot be read. */
-    static String read(Run run, MemberState member, String path, int maxBytes) {
-        Endpoint endpoint = Endpoint.of(member.endpoint());
+    public static String read(Run run, String clientUrl, String path, int maxBytes) {
+        Endpoint endpoint = Endpoint.of(clientUrl);
         if (endpoint.socket()) {
             return "";
         }
