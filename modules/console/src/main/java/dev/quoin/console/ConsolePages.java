@@ -6,7 +6,6 @@ import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.console.call.Calls;
-import dev.quoin.console.node.History;
 import dev.quoin.console.node.Members;
 import dev.quoin.console.web.AppFiles;
 import dev.quoin.console.web.Guard;
@@ -25,13 +24,11 @@ final class ConsolePages implements Pages {
     private final Calls calls;
     private final Members members;
     private final @Nullable PageHandler metrics;
-    private final @Nullable History history;
 
     ConsolePages(ClientTransportContext context, long responseBytes) {
         calls = new Calls(context, responseBytes);
         members = new Members(context, calls::page);
         metrics = context.pages().page("/metrics");
-        history = metrics == null ? null : History.begin(metrics);
     }
 
     @Override
@@ -59,7 +56,6 @@ final class ConsolePages implements Pages {
         return switch (path) {
             case "who" -> ConsolePages::who;
             case "metrics" -> metrics;
-            case "history" -> history;
             default -> {
                 PageHandler call = calls.page(path);
                 yield call == null ? members.page(path) : call;

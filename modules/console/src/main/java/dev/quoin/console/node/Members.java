@@ -47,7 +47,7 @@ public final class Members {
     /** The allowed operations, and their endpoints on other members. */
     private static final Map<String, Route> ROUTES = Map.of(
             "metrics", new Route("GET", "/metrics", "", TIMEOUT),
-            "history", new Route("GET", "/console/history", "", TIMEOUT),
+            "costs", new Route("POST", "/console/call/quoinpb.Costs/List", MESSAGE, TIMEOUT),
             "status", new Route("POST", "/v3/maintenance/status", JSON, TIMEOUT),
             "move-leader", new Route("POST", "/v3/maintenance/transfer-leadership", JSON, TRANSFER_TIMEOUT),
             "watches", new Route("POST", "/console/call/quoinpb.Watchers/List", MESSAGE, TIMEOUT));

@@ -42,7 +42,6 @@ final class Cluster implements AutoCloseable {
         this.scheme = scheme;
         members = new ProcessCluster(ServerProgram.underTest(), scheme, "http")
                 .addMembers(COUNT, directory, "m")
-                .flag("--metrics-key-prefixes", "10")
                 .flag("--bcrypt-cost", "4")
                 .flag("--console", "true");
         for (NodeSpec spec : members.specs()) {

@@ -13,6 +13,7 @@ import dev.quoin.protocol.rpc.AlarmType;
 import dev.quoin.protocol.rpc.LeaseGrantRequest;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
 import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
@@ -23,6 +24,7 @@ import dev.quoin.tests.harness.ApiStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,24 +119,28 @@ class ClusterIT {
     }
 
     @Test
-    void showsRecentRates() {
-        // Wait longer than usual, because the member needs two metric samples, taken 10 seconds apart, to compute a
-        // rate.
-        session.page()
-                .locator(".plot canvas")
-                .first()
-                .waitFor(new Locator.WaitForOptions().setTimeout(3 * Chromium.TIMEOUT_MILLIS));
-        assertThat(session.page().locator(".plot canvas")).hasCount(2);
-        assertThat(session.page().locator(".charts"))
+    void chartsTheCostsOfAllMembers() {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("/<b>\u001b/key"))
+                .setValue(ByteString.copyFrom(new byte[1 << 20]))
+                .build();
+        try (ApiClient other = cluster.client(2)) {
+            other.call(EtcdMethods.KV_PUT, put, PutResponse.class);
+        }
+        Locator costs = session.page().locator("quoin-costs");
+        Locator legend = costs.locator(".legend").first();
+        assertThat(legend).containsText(access == Access.OPEN ? "(none)" : "root");
+
+        costs.getByLabel("Group by").selectOption("Prefix");
+        costs.getByLabel("Measure").selectOption("Received KiB/s");
+
+        assertThat(legend).containsText("/<b>\\u001b/");
+        assertThat(costs.locator(".plot canvas")).hasCount(6);
+        assertThat(costs.locator(".unasked")).hasCount(0);
+        assertThat(costs.locator(".legend").nth(2)).containsText(Pattern.compile("m0.*m1.*m2", Pattern.DOTALL));
+        assertThat(costs.locator(".charts"))
                 .hasJSProperty(
                         "clientWidth", session.page().locator("quoin-cluster").evaluate("page => page.clientWidth"));
-        Object seconds = session.page()
-                .locator("quoin-chart")
-                .first()
-                .evaluate("({plot}) => Math.round(plot.scales.x.max - plot.scales.x.min)");
-        Assertions.assertThat(seconds).isEqualTo(600);
-        session.page().getByText("As a table").first().click();
-        session.awaitText("Deletions");
     }
 
     @Test

@@ -126,7 +126,7 @@ class MetricsIT {
         for (String file : List.of("dashboard.json", "alerts.yaml")) {
             METRIC.matcher(Files.readString(Path.of("../../deploy/monitoring", file)))
                     .results()
-                    .map(name -> name.group().replaceAll("_bucket$", ""))
+                    .map(name -> name.group().replaceAll("_(bucket|sum)$", ""))
                     .filter(name -> !name.matches("quoin_(tls|shared_log|postgres)_.*"))
                     .forEach(names::add);
         }

@@ -21,7 +21,6 @@ const NAMES = new Set([
   "quoin_store_disk_bytes",
   "quoin_tls_certificate_not_after_seconds",
   "quoin_election_begun_seconds",
-  "quoin_key_prefix_requests_total",
   "quoin_backup_restorable_timestamp_seconds",
   "quoin_backup_restorable_revision",
   "quoin_backup_base_timestamp_seconds",
@@ -38,7 +37,7 @@ export const nameOf = (member) => label(member.name) || hex(member.id);
  * @typedef {{id: bigint, name: string, learner: boolean, here: boolean, clientUrls: string[], silent: string,
  *   condition: string, claimsLeadership: boolean, version: string, status: Status | null, applied: number, size: number,
  *   inUse: number, quota: number, certificates: {listener: string, until: Date}[], election: {time: Date, reason: string} | null,
- *   prefixes: {prefix: string, requests: number}[], backup: {time: number, revision: number, base: number} | null}} Member
+ *   backup: {time: number, revision: number, base: number} | null}} Member
  *   silent: the reason why the member is unreachable, or empty
  *   condition: the state of a member that is not healthy, or empty
  * @typedef {{members: Member[], leader: bigint, term: number, revision: number, alarms: import("./health.js").Alarm[],
@@ -114,7 +113,6 @@ function told(figures) {
       until: new Date(one.value * 1000),
     })),
     election: election?.value ? { time: new Date(election.value * 1000), reason: election.labels.reason } : null,
-    prefixes: all("quoin_key_prefix_requests_total").map((one) => ({ prefix: one.labels.prefix, requests: one.value })),
     backup: all("quoin_backup_restorable_revision").length
       ? {
           time: value("quoin_backup_restorable_timestamp_seconds") * 1000,

@@ -61,6 +61,25 @@ const LEASE = "etcdserverpb.Lease/";
 const MAINTENANCE = "etcdserverpb.Maintenance/";
 const AUTH = "etcdserverpb.Auth/";
 
+const costRow = {
+  1: ["user", "string"],
+  2: ["client", "string"],
+  3: ["method", "string"],
+  4: ["prefix", "bytes"],
+  6: ["calls", "int"],
+  7: ["errors", "int"],
+  8: ["timeNanos", "int"],
+  9: ["requestBytes", "int"],
+  10: ["responseBytes", "int"],
+  12: ["examinedKeys", "int"],
+  13: ["deletedKeys", "int"],
+  14: ["watches", "int"],
+  15: ["leases", "int"],
+};
+const delays = { 1: ["count", "int"], 2: ["medianMicros", "int"], 3: ["maxMicros", "int"] };
+const vitals = { 1: ["syncs", delays], 2: ["peers", { 2: ["roundTrips", delays] }, "many"], 3: ["pauses", delays], 6: ["throttledMillis", "int"] };
+const costMinute = { 1: ["number", "int"], 2: ["startMillis", "int"], 3: ["durationMillis", "int"], 4: ["vitals", vitals], 5: ["rows", costRow, "many"] };
+
 /**
  * The path, request schema and response schema of each method, by its short name.
  *
@@ -125,6 +144,11 @@ export const METHODS = {
   users: [AUTH + "UserList", {}, { 2: ["users", "string", "many"] }],
   role: [AUTH + "RoleGet", { 1: ["role", "string"] }, { 2: ["permissions", permission, "many"] }],
   roles: [AUTH + "RoleList", {}, { 2: ["roles", "string", "many"] }],
+  costs: [
+    "quoinpb.Costs/List",
+    { 1: ["by", "int"], 2: ["fromNumber", "int"], 3: ["maxAgeMillis", "int"] },
+    { 2: ["minutes", costMinute, "many"], 3: ["more", "bool"], 4: ["disabled", "bool"] },
+  ],
   quotas: ["quoinpb.Quotas/List", {}, { 1: ["quotas", quotaUsage, "many"], 2: ["ignored", "int"] }],
   watches: ["quoinpb.Watchers/List", {}, { 1: ["total", "int"], 2: ["watches", watchHolder, "many"] }],
 };

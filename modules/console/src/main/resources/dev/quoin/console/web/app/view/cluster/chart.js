@@ -3,8 +3,12 @@ import { about } from "../format.js";
 import { Part, define, html } from "../part.js";
 
 const HEIGHT = 180;
-const WINDOW_SECONDS = 600;
-const COLOURS = ["--line-1", "--line-2", "--line-3"];
+const MIN_WINDOW_SECONDS = 600;
+/** The number of lines that have distinct colors. */
+export const MOST_LINES = 5;
+
+/** Returns the name of a line's color and class. @param {number} at */
+const lineName = (at) => `line-${(at % MOST_LINES) + 1}`;
 
 /** @param {number} seconds */
 const clock = (seconds) => new Date(seconds * 1000).toISOString().slice(11, 16);
@@ -49,7 +53,7 @@ class Chart extends Part {
         <figcaption>
           ${title}
           <ul class="legend">
-            ${lines.map((line, at) => html`<li class="line-${at + 1}">${line.name} <strong>${last(line.values)}</strong></li>`)}
+            ${lines.map((line, at) => html`<li class=${lineName(at)}>${line.name} <strong>${last(line.values)}</strong></li>`)}
           </ul>
         </figcaption>
         <div class="plot" aria-hidden="true"></div>
@@ -60,7 +64,7 @@ class Chart extends Part {
               <thead><tr><th scope="col">Time</th>${lines.map((line) => html`<th scope="col" class="number">${line.name}</th>`)}</tr></thead>
               <tbody>
                 ${times.map((time, at) => html`<tr>
-                  <th scope="row">${new Date(time).toISOString().slice(11, 19)}</th>
+                  <th scope="row">${new Date(time).toISOString().slice(11, 16)}</th>
                   ${lines.map((line) => html`<td class="number">${line.values[at] === null ? "-" : about(line.values[at] ?? 0)}</td>`)}
                 </tr>`)}
               </tbody>
@@ -74,7 +78,7 @@ class Chart extends Part {
   drawn() {
     const { times, lines } = this.shown;
     const data = [times.map((time) => time / 1000), ...lines.map((line) => line.values)];
-    if (this.plot && this.contains(this.plot.root)) this.plot.setData(data);
+    if (this.plot?.series.length === data.length && this.contains(this.plot.root)) this.plot.setData(data);
     else this.paint(data);
   }
 
@@ -95,15 +99,15 @@ class Chart extends Part {
         cursor: { drag: { x: false, y: false } },
         padding: [8, 20, 0, 0],
         scales: {
-          x: { range: (/** @type {any} */ plot) => [plot.data[0].at(-1) - WINDOW_SECONDS, plot.data[0].at(-1)] },
+          x: { range: (/** @type {any} */ plot) => [Math.min(plot.data[0][0], plot.data[0].at(-1) - MIN_WINDOW_SECONDS), plot.data[0].at(-1)] },
           y: { range: (/** @type {any} */ _, /** @type {number} */ least, /** @type {number} */ most) => [0, Math.max(most, 1) * 1.1] },
         },
         axes: [
-          { ...axis, size: 30, incrs: [60, 120, 300], values: (/** @type {any} */ _, /** @type {number[]} */ ticks) => ticks.map(clock) },
+          { ...axis, size: 30, incrs: [60, 120, 300, 600, 1200, 1800, 3600], values: (/** @type {any} */ _, /** @type {number[]} */ ticks) => ticks.map(clock) },
           { ...axis, size: 56 },
         ],
         // A sample without neighbors has no line, so samples are also drawn as points.
-        series: [{}, ...this.shown.lines.map((_, at) => ({ stroke: colour(COLOURS[at]), width: 1.5, points: { show: true, size: 4, fill: colour(COLOURS[at]) } }))],
+        series: [{}, ...this.shown.lines.map((_, at) => ({ stroke: colour(`--${lineName(at)}`), width: 1.5, points: { show: true, size: 4, fill: colour(`--${lineName(at)}`) } }))],
       },
       data,
       place,

@@ -4,10 +4,9 @@ import { news, silent } from "../../wire/connection.js";
 import { distance, moment, number } from "../format.js";
 import { Part, define, html, nothing } from "../part.js";
 import "./alarms.js";
+import "./costs.js";
 import { headline, unknownHeadline } from "./headline.js";
-import "./load.js";
 import "./members.js";
-import "./prefixes.js";
 import "./quotas.js";
 import "./upkeep.js";
 
@@ -59,9 +58,8 @@ class Cluster extends Part {
       <quoin-alarms .alarms=${now.alarms} .members=${now.members} @changed=${again}></quoin-alarms>
       <quoin-members .cluster=${now} .stale=${this.stale} @changed=${again}></quoin-members>
       ${this.stale ? nothing : html`${this.backup(now)} ${this.election(now)}`}
-      <quoin-load .members=${now.members}></quoin-load>
+      ${session.admin ? html`<quoin-costs .members=${now.members}></quoin-costs>` : nothing}
       ${session.admin ? html`<quoin-quotas></quoin-quotas>` : nothing}
-      ${session.admin ? html`<quoin-prefixes .members=${now.members}></quoin-prefixes>` : nothing}
       ${session.admin ? html`<quoin-upkeep .revision=${now.revision} @changed=${again}></quoin-upkeep>` : nothing}
     `;
   }
