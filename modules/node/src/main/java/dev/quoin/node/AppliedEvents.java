@@ -137,6 +137,7 @@ final class AppliedEvents implements ApplyListener {
 
         storage.hashes.storeReplaced();
         storage.hashCache.storeReplaced();
+        storage.usage.storeReplaced();
     }
 
     /** Updates the transport's peers from the stored members, and detects this member's own removal. */

@@ -287,6 +287,7 @@ final class Services {
     }
 
     private void quotas() {
+        pipeline.unary(EtcdMethods.QUOTAS_USAGE, (call, caller, request) -> storage.usage.measure(call, request));
         AlarmBypass bypass = new AlarmBypass(storage.store, cluster.proposer);
         new QuotaService(storage.quotas, storage.limits, cluster.proposer, bypass).register(pipeline);
         new LimitService(

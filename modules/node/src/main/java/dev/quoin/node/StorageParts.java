@@ -13,6 +13,7 @@ import dev.quoin.core.maintenance.Compactor;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.quota.ClientLimits;
 import dev.quoin.core.quota.PrefixQuotas;
+import dev.quoin.core.quota.UsageScans;
 import dev.quoin.core.response.ResponseHeaders;
 import dev.quoin.core.rpc.WatchPermissions;
 import dev.quoin.core.rpc.WatchTokens;
@@ -45,6 +46,7 @@ final class StorageParts {
     final Lessor lessor;
     final PrefixQuotas quotas;
     final ClientLimits limits;
+    final UsageScans usage;
     final Compactor compactor;
     final HeapLimit heap;
     final WatchHub watches;
@@ -68,6 +70,7 @@ final class StorageParts {
         hashes = parts.add(new HashKeeper(host, store, hashCache::keep));
         quotas = parts.add(new PrefixQuotas(host, store));
         limits = parts.add(new ClientLimits(host, store));
+        usage = parts.add(new UsageScans(host, store));
         lessor = parts.add(new Lessor(host, store, options.cluster().electionTimeout()));
         compactor = parts.add(new Compactor(host, store, tuning.compactionRest()));
         WatchLimits watchLimits = WatchLimits.of(

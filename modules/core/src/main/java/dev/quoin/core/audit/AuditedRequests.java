@@ -14,6 +14,7 @@ import dev.quoin.protocol.quota.LimitRule;
 import dev.quoin.protocol.quota.LimitSetRequest;
 import dev.quoin.protocol.quota.QuotaRemoveRequest;
 import dev.quoin.protocol.quota.QuotaRule;
+import dev.quoin.protocol.quota.UsageRequest;
 import dev.quoin.protocol.rpc.*;
 
 /**
@@ -131,6 +132,7 @@ final class AuditedRequests {
                         .number("maxKeys", QuotaRule.MAX_KEYS_FIELD_NUMBER)
                         .number("maxWritesPerSecond", QuotaRule.MAX_WRITES_PER_SECOND_FIELD_NUMBER);
             case QUOTAS_REMOVE -> new AuditedFields().key(QuotaRemoveRequest.PREFIX_FIELD_NUMBER);
+            case QUOTAS_USAGE -> new AuditedFields().key(UsageRequest.PREFIX_FIELD_NUMBER);
             case QUOTAS_SET_LIMIT ->
                 new AuditedFields()
                         .inside(

@@ -133,6 +133,8 @@ public enum EtcdMethods {
     /** A Quoin extension. */
     QUOTAS_REMOVE_LIMIT("/quoinpb.Quotas/RemoveLimit", UNARY, LimitRemoveRequest.class, DeleteRangeResponse.class),
     /** A Quoin extension. */
+    QUOTAS_USAGE("/quoinpb.Quotas/Usage", UNARY, UsageRequest.class, UsageResponse.class),
+    /** A Quoin extension. */
     QUOTAS_LIST("/quoinpb.Quotas/List", UNARY, QuotaListRequest.class, QuotaListResponse.class);
 
     private static final Map<String, EtcdMethods> BY_PATH =

@@ -98,6 +98,7 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
             case MAINTENANCE_DEFRAGMENT, MAINTENANCE_HASH, MAINTENANCE_HASH_KV, QUOTAS_LIST, WATCHERS_LIST ->
                 unary(Guard.LOCAL_ADMIN, CallKind.LOCAL);
             case COSTS_LIST -> unary(Guard.LOCAL_ADMIN, CallKind.LOCAL, Trait.ON_LEARNER);
+            case QUOTAS_USAGE -> unary(Guard.LOCAL_ADMIN, CallKind.LOCAL);
             case MAINTENANCE_MOVE_LEADER -> unary(Guard.LOCAL_ADMIN, CallKind.UNRELAYED);
             case MAINTENANCE_SNAPSHOT ->
                 streaming(Guard.LOCAL_ADMIN, StreamKind.BACKUP, Trait.ON_LEARNER, Trait.OUTLIVES_TOKEN);

@@ -84,6 +84,7 @@ final class CanceledRequests {
             case LOCK_UNLOCK -> List.of("key: 'e/2'");
             case REFLECTION, REFLECTION_ALPHA -> List.of("list_services: '*'");
             case QUOTAS_SET -> List.of("prefix: 'k' max_keys: 1000000");
+            case QUOTAS_USAGE -> List.of("limit: 20");
             case QUOTAS_SET_LIMIT -> List.of("rule { client: '192.0.2.1' max_watches: 1 }");
             case QUOTAS_REMOVE_LIMIT -> List.of("client: '192.0.2.1'");
             case QUOTAS_REMOVE -> List.of("prefix: 'k'");

@@ -65,6 +65,7 @@ final class Rows {
             EtcdMethods.REFLECTION,
             EtcdMethods.REFLECTION_ALPHA,
             EtcdMethods.QUOTAS_REMOVE,
+            EtcdMethods.QUOTAS_USAGE,
             EtcdMethods.QUOTAS_SET_LIMIT,
             EtcdMethods.QUOTAS_REMOVE_LIMIT,
             EtcdMethods.QUOTAS_LIST);
