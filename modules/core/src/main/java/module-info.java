@@ -38,6 +38,7 @@ module dev.quoin.core {
     exports dev.quoin.core.auth.password to
             dev.quoin.node;
     exports dev.quoin.core.auth.rules to
+            dev.quoin.backup,
             dev.quoin.control,
             dev.quoin.node;
     exports dev.quoin.core.auth.state to
@@ -60,6 +61,7 @@ module dev.quoin.core {
     exports dev.quoin.core.pipeline to
             dev.quoin.node;
     exports dev.quoin.core.propose to
+            dev.quoin.backup,
             dev.quoin.control,
             dev.quoin.node;
     exports dev.quoin.core.read to

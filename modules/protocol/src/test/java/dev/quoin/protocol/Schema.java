@@ -14,6 +14,7 @@ import dev.quoin.protocol.lock.LockProto;
 import dev.quoin.protocol.peer.RelayProto;
 import dev.quoin.protocol.quota.QuotaProto;
 import dev.quoin.protocol.raft.RaftProto;
+import dev.quoin.protocol.record.ChangesProto;
 import dev.quoin.protocol.record.RecordProto;
 import dev.quoin.protocol.reflection.ReflectionAlphaProto;
 import dev.quoin.protocol.rpc.ClusterProto;
@@ -39,6 +40,7 @@ public final class Schema {
             ReflectionAlphaProto.getDescriptor(),
             QuotaProto.getDescriptor(),
             RecordProto.getDescriptor(),
+            ChangesProto.getDescriptor(),
             WatchersProto.getDescriptor(),
             RaftProto.getDescriptor());
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Advances a store that holds a base through the commands of its timeline. Used by one thread. */
 public final class Replay implements AutoCloseable {
@@ -24,6 +25,7 @@ public final class Replay implements AutoCloseable {
     private static final long SYNC_BYTES = 32 << 20;
 
     private final Timeline timeline;
+    private final Point start;
     private final Store store;
     private final Replayer replayer;
     private final Compactor compactor;
@@ -36,10 +38,12 @@ public final class Replay implements AutoCloseable {
     private long minLeaseTtl;
     private long index;
     private long unsyncedBytes;
+    private @Nullable ChangeFeed feed;
 
     /** Starts at a base, which the caller has loaded into the backend. */
     public Replay(Host host, StorageBackend backend, Timeline timeline, Checkpoint base, long lastSegment) {
         this.timeline = timeline;
+        this.start = base.point();
         this.index = base.point().index();
         this.store = Store.open(backend);
         this.replayer = new Replayer(host, store);
@@ -51,6 +55,12 @@ public final class Replay implements AutoCloseable {
     public Replay sortIn(Disk disk, Path directory) {
         store.sortIn(disk, directory);
         return this;
+    }
+
+    /** Reports the changes of all commands to a feed. Must be called before the first one is applied. */
+    public void reportTo(ChangeFeed changes) {
+        feed = changes;
+        changes.begin(start);
     }
 
     /**
@@ -97,17 +107,26 @@ public final class Replay implements AutoCloseable {
     }
 
     private void apply(Point recorded, byte[] command) throws IOException {
+        if (feed != null && feed.mustCommitBefore(command)) {
+            commit();
+        }
         long revision = replayer.apply(command, minLeaseTtl);
         if (revision != recorded.revision()) {
             throw new IOException("command " + recorded.index() + " in " + timeline.segmentName(chain.nextNumber() - 1)
                     + " leads to revision " + revision + ", but the cluster recorded " + recorded.revision());
         }
+        if (feed != null) {
+            feed.applied(recorded, command);
+        }
         index = recorded.index();
         unsyncedBytes += command.length;
     }
 
-    private void commit() {
+    private void commit() throws IOException {
         replayer.commit();
+        if (feed != null) {
+            feed.committed(store);
+        }
         compactor.committed();
         if (unsyncedBytes > SYNC_BYTES) {
             store.backend().sync();

@@ -14,14 +14,10 @@ import dev.quoin.server.config.UsageException;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HexFormat;
 
 /** {@code backup}: the tools that read the archive of a continuous backup. Only {@code base} writes to it. */
 final class BackupCommand {
-    private static final String DIRECTORY_ID = "directory-id";
-
     private BackupCommand() {}
 
     static Command command(ToolContext with) {
@@ -68,10 +64,18 @@ final class BackupCommand {
                                         "PREFIX",
                                         "Writes the keys at a point as protobuf, for quoinctl revert.",
                                         BackupCommand::get)
-                                .flags(Flag.bool("hex", "the prefix is in hexadecimal"), Plaintext.FLAG)
-                                .flags(Flag.string(
-                                        DIRECTORY_ID, "", "reads only the history of this data directory ID"))
+                                .flags(KeyFlags.flags())
                                 .flags(TargetFlags.flags())
+                                .flags(ScratchStore.flags())
+                                .flags(BackendSettings.flags(with.plugins())),
+                        tool(
+                                        with,
+                                        "history",
+                                        "KEY",
+                                        "Writes the changes of keys as protobuf, for quoinctl history and revert.",
+                                        BackupHistory::run)
+                                .flags(KeyFlags.flags())
+                                .flags(BackupHistory.flags())
                                 .flags(ScratchStore.flags())
                                 .flags(BackendSettings.flags(with.plugins())));
     }
@@ -196,15 +200,8 @@ final class BackupCommand {
         Arguments arguments = input.given().read();
         arguments.expect(1, 1, "backup get requires a prefix");
         Plaintext.requireAllowed(input.given(), input.sealing().isOn(), "backup get prints keys and values");
-        byte[] prefix = input.given().on("hex")
-                ? HexFormat.of().parseHex(arguments.word(0))
-                : arguments.word(0).getBytes(StandardCharsets.ISO_8859_1);
-        String directoryId = input.given().text(DIRECTORY_ID);
-        if (!directoryId.matches("[0-9a-f]{0,16}")) {
-            throw new UsageException("--" + DIRECTORY_ID + " must have at most 16 hexadecimal digits");
-        }
-        RestorePlan plan = input.planForMember(
-                directoryId.isEmpty() ? null : Long.valueOf(Long.parseUnsignedLong(directoryId, 16)));
+        byte[] prefix = KeyFlags.key(input.given());
+        RestorePlan plan = input.planForMember(KeyFlags.directoryId(input.given()));
         input.with().messages().println("point: " + plan.point());
         try (ScratchStore scratch = new ScratchStore(input)) {
             input.restore(plan, scratch.backend(), ScratchStore.FOUNDERS, scratch.path())

@@ -10,6 +10,7 @@ import dev.quoin.backup.DamagedObjectException;
 import dev.quoin.backup.ObjectStore;
 import dev.quoin.backup.Timeline;
 import dev.quoin.backup.restore.AmbiguousTimelineException;
+import dev.quoin.backup.restore.ChangeFeed;
 import dev.quoin.backup.restore.Histories;
 import dev.quoin.backup.restore.Replay;
 import dev.quoin.backup.restore.RestorePlan;
@@ -67,7 +68,7 @@ final class BackupInput {
     private static final String CONFIG_FILE = "config-file";
     private static final String TIMELINE = "timeline";
 
-    /** The variable in which {@code quoinctl revert} passes its own command line to {@code backup get}. */
+    /** The variable in which quoinctl passes its own command line. */
     private static final String REVERT_COMMAND = "QUOINUTL_REVERT_COMMAND";
 
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
@@ -225,13 +226,20 @@ final class BackupInput {
         return new IOException(refusal.messageFor(command), refusal);
     }
 
+    /** Chooses among timelines. */
+    interface Choice<T> {
+        T among(List<TimelineRange> ranges) throws IOException;
+    }
+
     /** Resolves the point within the history of a running member, unless the flags name a timeline. */
     RestorePlan planForMember(@Nullable Long directoryId) throws IOException {
-        if (!given.text(TIMELINE).isEmpty()) {
-            return plan();
-        }
+        return inHistoryOfMember(directoryId, ranges -> plan(TargetFlags.read(given), ranges));
+    }
+
+    /** Chooses among the timelines of a running member's history, unless the flags name a timeline. */
+    <T> T inHistoryOfMember(@Nullable Long directoryId, Choice<T> choice) throws IOException {
         try {
-            return plan(TargetFlags.read(given), Histories.ofMember(ranges(), directoryId));
+            return choice.among(given.text(TIMELINE).isEmpty() ? Histories.ofMember(ranges(), directoryId) : ranges());
         } catch (AmbiguousTimelineException e) {
             throw withCommands(e);
         }
@@ -258,6 +266,13 @@ final class BackupInput {
     /** Fills an empty backend with the state at a point. If a base is damaged, starts from an older one. */
     RestoredStore restore(RestorePlan plan, StorageBackend backend, InitialMembers founders, Path scratch)
             throws IOException {
+        return restore(plan, backend, founders, scratch, null);
+    }
+
+    /** Like {@link #restore(RestorePlan, StorageBackend, InitialMembers, Path)}, and reports the replayed changes. */
+    RestoredStore restore(
+            RestorePlan plan, StorageBackend backend, InitialMembers founders, Path scratch, @Nullable ChangeFeed feed)
+            throws IOException {
         Iterator<Checkpoint> bases = plan.bases().iterator();
         while (true) {
             Checkpoint base = bases.next();
@@ -272,6 +287,9 @@ final class BackupInput {
             }
             try (Replay replay = replay(backend, plan.timeline(), base, plan.lastSegment(), scratch);
                     Progress progress = Progress.count(with.messages(), "replaying entries")) {
+                if (feed != null) {
+                    replay.reportTo(feed);
+                }
                 long first = base.point().index();
                 LongConsumer show =
                         index -> progress.show(index - first, plan.point().index() - first);

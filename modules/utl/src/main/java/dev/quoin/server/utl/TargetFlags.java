@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** The flags that select a point in an archive. */
 final class TargetFlags {
     static final String SKIP_HASH_CHECK = "skip-hash-check";
+    static final Flag HASH_CHECK =
+            Flag.bool(SKIP_HASH_CHECK, "does not compare the state with the hash that the cluster recorded");
 
     private static final String TIME = "to-time";
     private static final String REVISION = "to-revision";
@@ -35,7 +37,7 @@ final class TargetFlags {
                     TIME, "", "a time in RFC 3339, or a duration such as \"10m ago\"; the default is the latest point"),
             Flag.number(REVISION, 0, "the revision to restore"),
             Flag.number(INDEX, 0, "the log index to restore, which identifies a point exactly"),
-            Flag.bool(SKIP_HASH_CHECK, "does not compare the state with the hash that the cluster recorded"),
+            HASH_CHECK
         };
     }
 
@@ -63,10 +65,15 @@ final class TargetFlags {
 
     /** Returns the milliseconds since the epoch. */
     static long time(String text) {
+        return time(text, TIME);
+    }
+
+    /** Like {@link #time(String)}, for another flag. */
+    static long time(String text, String flag) {
         try {
             return (text.endsWith(AGO) ? relative(text) : absolute(text)).toEpochMilli();
         } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
-            throw new UsageException("invalid value \"" + text + "\" for --" + TIME
+            throw new UsageException("invalid value \"" + text + "\" for --" + flag
                     + ": expected a time with a zone, such as 2026-01-31T12:00:00Z, or \"10m ago\"");
         }
     }

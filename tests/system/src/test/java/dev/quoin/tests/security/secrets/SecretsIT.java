@@ -57,6 +57,7 @@ class SecretsIT {
             entry("backup list", "ARCHIVE"),
             entry("backup verify", "ARCHIVE"),
             entry("backup get", "key ARCHIVE"),
+            entry("backup history", "key ARCHIVE"),
             entry("log dump", "--data-dir=SOURCE/data KEYS"),
             entry("export", "--data-dir=SOURCE/data --to-etcd=TARGET/etcd KEYS"),
             entry("import", "--from-etcd=SOURCE/export/etcd --data-dir=TARGET/data KEYS"),
@@ -221,7 +222,9 @@ class SecretsIT {
                 result.expectSuccess();
             }
         }
-        assertThat(refusing).containsExactly("snapshot restore", "backup restore", "backup get", "log dump", "export");
+        assertThat(refusing)
+                .containsExactly(
+                        "snapshot restore", "backup restore", "backup get", "backup history", "log dump", "export");
         assertThat(runAndSearch(
                                 "backup restore --data-dir=TARGET/data ARCHIVE KEYS --plaintext",
                                 sharedDirectory("both"))

@@ -1,0 +1,84 @@
+package dev.quoin.server.utl;
+
+import dev.quoin.backup.Point;
+import dev.quoin.backup.restore.ChangeFeed;
+import dev.quoin.backup.restore.HistoryWriter;
+import dev.quoin.backup.restore.NetChanges;
+import dev.quoin.backup.restore.RestorePlan;
+import dev.quoin.backup.restore.Target;
+import dev.quoin.cli.command.Flag;
+import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+
+/** {@code backup history}: writes the changes of keys as protobuf, which quoinctl reads. */
+final class BackupHistory {
+    private static final String SINCE = "since";
+    private static final String SINCE_REVISION = "since-revision";
+    private static final String NET_OF = "net-changes-of";
+
+    private final BackupInput input;
+    private final HistoryWriter out;
+
+    private BackupHistory(BackupInput input) {
+        this.input = input;
+        this.out = new HistoryWriter(input.with().out());
+    }
+
+    static Flag[] flags() {
+        return new Flag[] {
+            Flag.bool("prefix", "selects all keys that begin with KEY"),
+            Flag.string(SINCE, "24h ago", "a time in RFC 3339, or a duration such as \"10m ago\""),
+            Flag.number(SINCE_REVISION, 0, "starts after this revision, instead of at a time"),
+            Flag.string(NET_OF, "", "writes one change for each key that this user has changed, in key order"),
+            TargetFlags.HASH_CHECK
+        };
+    }
+
+    static void run(BackupInput input) throws IOException {
+        input.given().read().expect(1, 1, "backup history requires a key");
+        Plaintext.requireAllowed(input.given(), input.sealing().isOn(), "backup history prints keys and values");
+        new BackupHistory(input).write();
+    }
+
+    private void write() throws IOException {
+        String user = input.given().text(NET_OF);
+        Point end;
+        if (user.isEmpty()) {
+            end = replay(out);
+        } else {
+            try (ScratchStore scratch = new ScratchStore(input)) {
+                NetChanges changes = new NetChanges(scratch.backend(), user);
+                end = replay(changes);
+                changes.writeTo(out);
+            }
+        }
+        out.end(end.revision());
+    }
+
+    /** Passes the selected changes to a sink, and returns the last point of the archive. */
+    private Point replay(ChangeFeed.Sink sink) throws IOException {
+        ToolArguments given = input.given();
+        PrintStream messages = input.with().messages();
+        Target since = given.number(SINCE_REVISION) > 0
+                ? new Target(Target.Kind.REVISION, given.number(SINCE_REVISION))
+                : new Target(Target.Kind.TIME, TargetFlags.time(given.text(SINCE), SINCE));
+        ChangeFeed feed = new ChangeFeed(
+                KeyFlags.key(given), given.on("prefix"), since, sink, text -> messages.println("Warning: " + text));
+        List<RestorePlan> plans = input.inHistoryOfMember(KeyFlags.directoryId(given), feed::plans);
+        out.begin(plans.getLast().timeline().clusterId());
+        for (RestorePlan plan : plans) {
+            try (ScratchStore scratch = new ScratchStore(input)) {
+                input.restore(plan, scratch.backend(), ScratchStore.FOUNDERS, scratch.path(), feed);
+            }
+        }
+        if (!given.text(NET_OF).isEmpty()) {
+            // Otherwise a revert could stop at one of the user's own versions, and still report success.
+            feed.requireComplete();
+        }
+        Point end = plans.getLast().point();
+        messages.println("searched the backup from " + feed.first() + " to " + end);
+        return end;
+    }
+}
