@@ -24,9 +24,11 @@ import dev.quoin.ctl.command.lock.ElectCommand;
 import dev.quoin.ctl.command.lock.LockCommand;
 import dev.quoin.ctl.command.migrate.MigrateClusterCommand;
 import dev.quoin.ctl.command.mirror.MirrorCommand;
+import dev.quoin.ctl.command.quota.DuCommand;
 import dev.quoin.ctl.command.quota.QuotaCommand;
 import dev.quoin.ctl.command.record.RecordCommand;
 import dev.quoin.ctl.command.record.ReplayCommand;
+import dev.quoin.ctl.command.revert.HistoryCommand;
 import dev.quoin.ctl.command.revert.RevertCommand;
 import dev.quoin.ctl.command.txn.TxnCommand;
 import dev.quoin.ctl.command.view.ContextsCommand;
@@ -77,7 +79,9 @@ final class Commands {
                 LsCommand.command(),
                 DiffCommand.command(),
                 RevertCommand.command(),
+                HistoryCommand.command(),
                 QuotaCommand.command(),
+                DuCommand.command(),
                 ContextsCommand.command(),
                 MigrateClusterCommand.command(),
                 RecordCommand.command(),

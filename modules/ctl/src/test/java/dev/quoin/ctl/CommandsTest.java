@@ -8,9 +8,11 @@ import dev.quoin.cli.command.CommandLine;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.quota.PrefixSize;
 import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.quota.QuotaRule;
 import dev.quoin.protocol.quota.QuotaUsage;
+import dev.quoin.protocol.quota.UsageResponse;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -75,6 +77,10 @@ class CommandsTest {
                 "alarm list | Alarm",
                 "quota set /a/ --bytes 2KiB --keys 3 --writes-per-second 4 | Set prefix: \"/a/\" max_bytes: 2048 "
                         + "max_keys: 3 max_writes_per_second: 4",
+                "quota set --client-user u --reads-per-second 1 --writes-per-second 2 --watches 3 --leases 4 | SetLimit "
+                        + "rule { user: \"u\" max_reads_per_second: 1 max_writes_per_second: 2 max_watches: 3 max_leases: 4 }",
+                "quota set --client ::1 --block --for 1m | SetLimit rule { client: \"::1\" block: true } duration_millis: 60000",
+                "du /a/ --since 1m | Usage prefix: \"/a/\" since_millis: 60000 limit: 20",
                 "role grant-permission r readwrite a --prefix | RoleGrantPermission name: \"r\" "
                         + "perm { permType: READWRITE key: \"a\" range_end: \"b\" }",
                 "user add u:secret | UserAdd name: \"u\" password: \"secret\" options { }",
@@ -96,6 +102,12 @@ class CommandsTest {
                 "lease grant soon | bad TTL",
                 "quota set /a/ --bytes much | invalid value \"much\" for --bytes",
                 "quota remove | takes one prefix",
+                "quota set --user bob --block | --user is your own login",
+                "quota set /a/ --block | --block needs --client-user or --client",
+                "quota set /a/ --client ::1 --block | name only one",
+                "quota set --client ::1 --keys 1 | limit a prefix, not a client",
+                "quota set --client ::1 --block --for 0s | must be positive",
+                "revert /a/ --to-revision 1 --changed-by= | needs a user name",
                 "member remove z | bad member ID",
                 "role grant-permission r admin a | ",
             })
@@ -157,6 +169,31 @@ class CommandsTest {
                         .build());
         assertThat(run("quota list")).isZero();
         assertThat(output.toString(ISO_8859_1)).contains("\"/\\xff\"", "at least 2KiB of 1MiB", "unlimited");
+    }
+
+    @Test
+    void duShowsATreeWithTheLargestPrefixFirst() {
+        member.answer(
+                EtcdMethods.QUOTAS_USAGE,
+                UsageResponse.newBuilder()
+                        .setTotal(size("", 1000, 400))
+                        .addPrefixes(size("/a/", 300, 0))
+                        .addPrefixes(size("/b/", 700, 400))
+                        .addPrefixes(size("/b/\033[2J/", 400, 400))
+                        .addPrefixes(size("/b/tiny", 1, 0))
+                        .build());
+        assertThat(run("du")).isZero();
+        assertThat(output.toString(ISO_8859_1))
+                .containsSubsequence(" /b/ ", "   \"/b/\\x1b[2J/\"", " /a/ ", "total", "Fastest growth: \"/b/\\x1b")
+                .doesNotContain("\033", "tiny");
+    }
+
+    private static PrefixSize size(String prefix, long liveBytes, long addedBytes) {
+        return PrefixSize.newBuilder()
+                .setPrefix(ByteString.copyFromUtf8(prefix))
+                .setLiveBytes(liveBytes)
+                .setAddedBytes(addedBytes)
+                .build();
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dev.quoin.ctl.print;
 
-import dev.quoin.cli.text.GoQuote;
-import dev.quoin.cli.text.Raw;
 import dev.quoin.protocol.quota.LimitRule;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -14,8 +12,8 @@ public final class LimitText {
 
     public static String target(LimitRule rule) {
         return rule.getUser().isEmpty()
-                ? "address " + GoQuote.quote(Raw.ofText(rule.getClient()))
-                : "user " + GoQuote.quote(Raw.ofText(rule.getUser()));
+                ? "address " + Shown.quoted(rule.getClient())
+                : "user " + Shown.quoted(rule.getUser());
     }
 
     public static String limits(LimitRule rule) {

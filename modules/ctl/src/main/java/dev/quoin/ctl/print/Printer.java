@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.protocol.quota.QuotaListResponse;
+import dev.quoin.protocol.quota.UsageResponse;
 import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
@@ -154,10 +155,24 @@ public abstract class Printer {
         other(response);
     }
 
-    /** Prints the response to a change of a client limit, or in the formats for people, a message. */
-    public void limitChanged(Message response, String message) {
-        if (is("simple") || is("table")) {
-            out.println(message);
+    public void usage(UsageResponse response) {
+        other(response);
+    }
+
+    /** Returns true for the formats that programs should not parse. */
+    public boolean isForPeople() {
+        return is("simple") || is("table");
+    }
+
+    /** Prints a message in a format for programs. */
+    public void message(Message message) {
+        other(message);
+    }
+
+    /** Prints the response to a change of a client limit, or in the formats for people, a text. */
+    public void limitChanged(Message response, String text) {
+        if (isForPeople()) {
+            out.println(text);
         } else {
             other(response);
         }

@@ -6,6 +6,7 @@ import dev.quoin.ctl.text.Bytes;
 import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.quota.QuotaListResponse;
+import dev.quoin.protocol.quota.UsageResponse;
 import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
@@ -114,6 +115,11 @@ final class SimplePrinter extends Printer {
     }
 
     /** Prints a table, because the figures need their titles. */
+    @Override
+    public void usage(UsageResponse response) {
+        new TablePrinter(out).usage(response);
+    }
+
     @Override
     public void quotas(QuotaListResponse response) {
         new TablePrinter(out).quotas(response);

@@ -3,6 +3,7 @@ package dev.quoin.ctl.print;
 import dev.quoin.cli.print.Table;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.protocol.quota.QuotaListResponse;
+import dev.quoin.protocol.quota.UsageResponse;
 import dev.quoin.protocol.rpc.*;
 import java.io.PrintStream;
 import java.util.List;
@@ -32,6 +33,13 @@ final class TablePrinter extends Printer {
     @Override
     public void hashKv(List<AtEndpoint<HashKVResponse>> members) {
         draw(Tables.HASH_TITLES, Tables.hashes(members));
+    }
+
+    @Override
+    public void usage(UsageResponse response) {
+        UsageTable table = new UsageTable(response);
+        draw(table.titles(), table.rows());
+        table.summary().ifPresent(out::println);
     }
 
     @Override

@@ -77,8 +77,8 @@ final class LimitCommands {
                 .setDurationMillis(duration.toMillis())
                 .build();
         Printer printer = run.printer();
-        run.with(ExitCode.ERROR, client -> {
-            LimitRule rule = client.call(EtcdMethods.QUOTAS_SET_LIMIT, request, LimitRule.class, run.limit());
+        Endpoints.withNewEnough(run, client -> {
+            LimitRule rule = client.call(EtcdMethods.QUOTAS_SET_LIMIT, request, LimitRule.class, run.freshLimit());
             String until = rule.getExpiresMillis() == 0 ? "" : " until " + LimitText.end(rule);
             printer.limitChanged(
                     rule, "Quota for " + LimitText.target(rule) + " set: " + LimitText.limits(rule) + until);
@@ -93,9 +93,9 @@ final class LimitCommands {
                 .setClient(target.getClient())
                 .build();
         Printer printer = run.printer();
-        run.with(ExitCode.ERROR, client -> {
+        Endpoints.withNewEnough(run, client -> {
             DeleteRangeResponse response =
-                    client.call(EtcdMethods.QUOTAS_REMOVE_LIMIT, request, DeleteRangeResponse.class, run.limit());
+                    client.call(EtcdMethods.QUOTAS_REMOVE_LIMIT, request, DeleteRangeResponse.class, run.freshLimit());
             if (response.getDeleted() == 0) {
                 throw ExitException.of(ExitCode.ERROR, "no quota for " + LimitText.target(target) + ": see quota list");
             }

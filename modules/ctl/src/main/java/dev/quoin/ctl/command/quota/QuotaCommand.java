@@ -93,12 +93,12 @@ public final class QuotaCommand {
 
     private static void list(Run run) {
         run.arguments().expect(0, 0, "quota list takes no arguments");
-        run.with(ExitCode.ERROR, client -> {
+        Endpoints.withNewEnough(run, client -> {
             QuotaListResponse response = client.call(
                     EtcdMethods.QUOTAS_LIST,
                     QuotaListRequest.getDefaultInstance(),
                     QuotaListResponse.class,
-                    run.limit());
+                    run.freshLimit());
             run.printer().quotas(LimitCommands.withAllMembers(run, client, response));
             if (response.getIgnored() > 0) {
                 run.err()

@@ -1,4 +1,4 @@
-/** The command that manages the quotas of key prefixes and the limits of clients. */
+/** The commands that measure key prefixes, and manage their quotas and the limits of clients. */
 @NullMarked
 package dev.quoin.ctl.command.quota;
 

@@ -4,7 +4,6 @@ import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Run;
-import dev.quoin.ctl.text.Bytes;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.mvcc.KeyValue;
@@ -37,6 +36,7 @@ final class GuardedWrites {
 
     private final Run run;
     private final Client client;
+    private final RevertOutput output;
     private final Progress progress;
     private long total;
     private long written;
@@ -44,7 +44,8 @@ final class GuardedWrites {
     private long skipped;
     private boolean throttled;
 
-    GuardedWrites(Run run, Client client) {
+    GuardedWrites(Run run, Client client, RevertOutput output) {
+        this.output = output;
         this.run = run;
         this.client = client;
         this.progress = Progress.countAtTerminal(run.err(), "reverting keys");
@@ -67,7 +68,7 @@ final class GuardedWrites {
             throw e.prefixed("stopped after " + written + " of " + plan.size() + " keys; " + kept
                     + "it is safe to run the command again: ");
         }
-        run.out().println("reverted " + written + " key(s)");
+        output.messages().println("reverted " + written + " key(s)");
         return skipped;
     }
 
@@ -117,7 +118,7 @@ final class GuardedWrites {
         } else if (batch.size() == 1) {
             skipped++;
             progress.erase();
-            run.out().println("! " + Bytes.raw(batch.getFirst().getKey()) + ": skipped, " + refusal);
+            output.skipped(batch.getFirst().getKey(), refusal);
         } else {
             // The puts may need the quota that the deletions free.
             List<KeyValue> ordered = batch.stream()

@@ -17,12 +17,13 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The {@code revert} command. It compares two states of a prefix, shows the plan, asks, and applies the plan. */
 public final class RevertCommand {
-    static final String URL = "backup-url";
-    static final String TIME = "to-time";
-    static final String REVISION = "to-revision";
+    private static final String TIME = "to-time";
+    private static final String REVISION = "to-revision";
 
     /** Values can have 1.5 MiB each, so pages are small. */
     private static final long PAGE = 128;
@@ -30,10 +31,12 @@ public final class RevertCommand {
     private final Run run;
     private final Client client;
     private final KeyRange range;
+    private final RevertOutput output;
 
     private RevertCommand(Run run, Client client) {
         this.run = run;
         this.client = client;
+        this.output = new RevertOutput(run);
         this.range = KeyRange.prefix(run.arguments().word(0));
     }
 
@@ -47,14 +50,17 @@ public final class RevertCommand {
                 .flags(
                         Flag.number(REVISION, 0, "the revision to return to"),
                         Flag.string(TIME, "", "the time to return to: RFC 3339, or a duration such as \"10m ago\""),
-                        Flag.string(URL, "", "the backup archive: s3://BUCKET/PATH or file:///PATH"),
-                        Flag.repeated(ArchivedKeys.FLAG, "a flag for quoinutl backup, such as s3-endpoint=URL"),
+                        Flag.string(
+                                ArchivedChanges.USER,
+                                "",
+                                "undo only this user's changes, and skip the keys that others have changed since"),
                         Flag.bool("only-deleted", "only create the keys that were deleted since"),
                         Flag.bool(
                                 "without-lease",
                                 "write keys whose lease is gone without a lease, instead of skipping them"),
                         Flag.bool("dry-run", "show the plan and change nothing"),
                         Flag.bool("yes", "do not ask for confirmation").letter("y"))
+                .flags(ArchiveTool.flags())
                 .does(arguments -> start(new Run(arguments)));
     }
 
@@ -66,6 +72,10 @@ public final class RevertCommand {
         if (run.flags().isGiven(REVISION) && run.flags().number(REVISION) <= 0) {
             throw ExitException.badArguments("--" + REVISION + " must be positive");
         }
+        if (run.flags().isGiven(ArchivedChanges.USER)
+                && run.flags().text(ArchivedChanges.USER).isEmpty()) {
+            throw ExitException.badArguments("--" + ArchivedChanges.USER + " needs a user name");
+        }
         run.with(ExitCode.ERROR, client -> {
             try {
                 new RevertCommand(run, client).revert();
@@ -76,18 +86,18 @@ public final class RevertCommand {
     }
 
     private void revert() throws RpcException, IOException {
-        try (RevertPlan plan = new RevertPlan(run, client)) {
+        try (RevertPlan plan = new RevertPlan(run, client, output)) {
             compare(plan);
-            run.out().println(plan.summary());
+            output.messages().println(plan.summary());
             if (run.flags().on("dry-run")) {
                 return;
             }
-            long skipped = plan.withoutLease();
+            long skipped = plan.skipped();
             if (plan.size() > 0) {
                 if (!run.flags().on("yes")) {
                     confirm();
                 }
-                skipped += new GuardedWrites(run, client).apply(plan);
+                skipped += new GuardedWrites(run, client, output).apply(plan);
             }
             if (skipped > 0) {
                 throw ExitException.of(ExitCode.ERROR, skipped + " key(s) were not reverted");
@@ -97,16 +107,31 @@ public final class RevertCommand {
 
     private void compare(RevertPlan plan) throws RpcException, IOException {
         Pages current = new Pages(run, client, range, 0, false, PAGE);
+        if (run.flags().isGiven(ArchivedChanges.USER)) {
+            List<String> flags = new ArrayList<>(start("since", "since-revision"));
+            flags.addAll(ArchiveTool.forward(run, ArchivedChanges.USER, "net-changes-of"));
+            flags.add("--prefix");
+            try (ArchivedChanges changes = new ArchivedChanges(run, client, flags)) {
+                plan.undo(changes, current::next);
+            }
+            return;
+        }
         long revision = run.flags().number(REVISION);
         // In a named timeline, the same revision number may belong to another history than in the cluster.
-        if (revision > 0 && !ArchivedKeys.namesTimeline(run) && clusterHas(revision)) {
+        if (revision > 0 && !ArchiveTool.namesTimeline(run) && clusterHas(revision)) {
             plan.compare(new Pages(run, client, range, revision, false, PAGE)::next, current::next);
             return;
         }
-        long clusterId = read(0).getHeader().getClusterId();
-        try (ArchivedKeys archived = new ArchivedKeys(run, clusterId, LiveHistory.flags(run, client))) {
-            plan.compare(archived::next, current::next);
+        try (ArchiveTool tool = new ArchiveTool(run, client, "get", start(TIME, REVISION))) {
+            plan.compare(new ArchivedKeys(tool)::next, current::next);
         }
+    }
+
+    /** Returns the point to return to, as a flag with the tool's name for it. */
+    private List<String> start(String timeFlag, String revisionFlag) {
+        return run.flags().isGiven(TIME)
+                ? ArchiveTool.forward(run, TIME, timeFlag)
+                : ArchiveTool.forward(run, REVISION, revisionFlag);
     }
 
     private boolean clusterHas(long revision) throws RpcException {
@@ -122,18 +147,18 @@ public final class RevertCommand {
         }
     }
 
-    private RangeResponse read(long revision) throws RpcException {
+    private void read(long revision) throws RpcException {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(range.key())
                 .setRevision(revision)
                 .setCountOnly(true)
                 .build();
-        return client.call(EtcdMethods.KV_RANGE, request, RangeResponse.class, run.freshLimit());
+        client.call(EtcdMethods.KV_RANGE, request, RangeResponse.class, run.freshLimit());
     }
 
     private void confirm() throws IOException {
-        run.out().print("Apply these changes? [y/N] ");
-        run.out().flush();
+        output.messages().print("Apply these changes? [y/N] ");
+        output.messages().flush();
         if (!Prompt.word(System.in).matches("(?i)y|yes")) {
             throw ExitException.of(ExitCode.ERROR, "canceled; nothing was changed");
         }

@@ -4,10 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
+import dev.quoin.ctl.command.revert.RevertOutput.Action;
+import dev.quoin.ctl.print.Shown;
 import dev.quoin.ctl.run.Run;
-import dev.quoin.ctl.text.Bytes;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.record.KeyChange;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveRequest;
 import dev.quoin.protocol.rpc.LeaseTimeToLiveResponse;
 import java.io.BufferedInputStream;
@@ -42,6 +45,7 @@ final class RevertPlan implements AutoCloseable {
 
     private final Run run;
     private final Client client;
+    private final RevertOutput output;
     private final byte[] fileKey = new byte[32];
     private final FileChannel file;
     private final OutputStream writes;
@@ -49,7 +53,7 @@ final class RevertPlan implements AutoCloseable {
     private long created;
     private long changed;
     private long deleted;
-    private long withoutLease;
+    private long skipped;
 
     /** Keys in ascending order. */
     interface Keys {
@@ -57,7 +61,8 @@ final class RevertPlan implements AutoCloseable {
         KeyValue next() throws RpcException, IOException;
     }
 
-    RevertPlan(Run run, Client client) throws IOException {
+    RevertPlan(Run run, Client client, RevertOutput output) throws IOException {
+        this.output = output;
         this.run = run;
         this.client = client;
         new SecureRandom().nextBytes(fileKey);
@@ -98,6 +103,42 @@ final class RevertPlan implements AutoCloseable {
         }
     }
 
+    /** Merges a user's net changes with the current keys, and prints each difference. */
+    void undo(ArchivedChanges changes, Keys current) throws RpcException, IOException {
+        KeyChange change = changes.next();
+        // Read the keys after the replay, so that they are at least as new as the archive.
+        KeyValue now = change == null ? null : current.next();
+        for (; change != null; change = changes.next()) {
+            ByteString key = change.getEvent().getKv().getKey();
+            while (now != null && ByteString.unsignedLexicographicalComparator().compare(now.getKey(), key) < 0) {
+                now = current.next();
+            }
+            undo(change, now != null && now.getKey().equals(key) ? now : null);
+        }
+    }
+
+    private void undo(KeyChange change, @Nullable KeyValue now) throws RpcException, IOException {
+        Event event = change.getEvent();
+        KeyValue before = event.hasPrevKv() ? event.getPrevKv() : null;
+        boolean isDeletion = event.getType() == Event.EventType.DELETE;
+        boolean isUndone =
+                before == null ? now == null : now != null && now.getValue().equals(before.getValue());
+        long expected = isDeletion ? 0 : event.getKv().getModRevision();
+        if (!change.hasOverwrittenBy() && expected == (now == null ? 0 : now.getModRevision())) {
+            add(before, now);
+        } else if (!isUndone && (isDeletion || !run.flags().on("only-deleted"))) {
+            String other = change.getOverwrittenBy();
+            skip(
+                    event.getKv().getKey(),
+                    other.isEmpty() ? "it has changed since" : "user " + Shown.quoted(other) + " has changed it since");
+        }
+    }
+
+    private void skip(ByteString key, String reason) {
+        skipped++;
+        output.skipped(key, reason);
+    }
+
     private void add(@Nullable KeyValue before, @Nullable KeyValue now) throws RpcException, IOException {
         if (now != null && run.flags().on("only-deleted")) {
             return;
@@ -106,7 +147,7 @@ final class RevertPlan implements AutoCloseable {
             restore(before, now);
         } else if (now != null) {
             deleted++;
-            write("- ", now.toBuilder().clearValue().clearVersion());
+            write(Action.DELETE, now.toBuilder().clearValue().clearVersion());
         }
     }
 
@@ -118,10 +159,7 @@ final class RevertPlan implements AutoCloseable {
         }
         if (lease != 0 && !exists(lease)) {
             if (!run.flags().on("without-lease")) {
-                withoutLease++;
-                run.out()
-                        .println("! " + Bytes.raw(before.getKey()) + ": skipped, its lease " + Raw.hex16(lease)
-                                + " is gone");
+                skip(before.getKey(), "its lease " + Raw.hex16(lease) + " is gone");
                 return;
             }
             lease = 0;
@@ -134,12 +172,12 @@ final class RevertPlan implements AutoCloseable {
             changed++;
         }
         write(
-                now == null ? "+ " : "~ ",
+                now == null ? Action.CREATE : Action.CHANGE,
                 before.toBuilder().setLease(lease).setModRevision(now == null ? 0 : now.getModRevision()));
     }
 
-    private void write(String sign, KeyValue.Builder write) throws IOException {
-        run.out().println(sign + Bytes.raw(write.getKey()));
+    private void write(Action action, KeyValue.Builder write) throws IOException {
+        output.planned(action, write.getKey());
         write.build().writeDelimitedTo(writes);
     }
 
@@ -167,14 +205,12 @@ final class RevertPlan implements AutoCloseable {
         return created + changed + deleted;
     }
 
-    /** Returns the number of keys that are skipped because their lease is gone. */
-    long withoutLease() {
-        return withoutLease;
+    long skipped() {
+        return skipped;
     }
 
     String summary() {
-        return created + " to create, " + changed + " to change, " + deleted + " to delete, " + withoutLease
-                + " skipped";
+        return created + " to create, " + changed + " to change, " + deleted + " to delete, " + skipped + " skipped";
     }
 
     /** Returns the writes. */

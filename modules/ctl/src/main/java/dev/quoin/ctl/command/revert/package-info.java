@@ -1,4 +1,4 @@
-/** The {@code revert} command, which writes the earlier values of keys back into a running cluster. */
+/** The commands {@code history} and {@code revert}, which show the changes of keys and undo them. */
 @NullMarked
 package dev.quoin.ctl.command.revert;
 
