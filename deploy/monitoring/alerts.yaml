@@ -93,6 +93,16 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its quota. Compact, delete, or raise --quota-backend-bytes."
+      # A nearly empty store is left out, because its first load or its history between compactions would fire this.
+      - alert: QuoinStoreFillsUp
+        expr: >-
+          predict_linear(etcd_mvcc_db_total_size_in_use_in_bytes{job="quoin"}[1h], 4 * 3600)
+            > (etcd_server_quota_backend_bytes{job="quoin"} > 0)
+          and etcd_mvcc_db_total_size_in_use_in_bytes{job="quoin"} > etcd_server_quota_backend_bytes{job="quoin"} / 4
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "At its current growth, {{ $labels.instance }} reaches its quota within 4 hours. Find the prefix with quoinctl du."
       - alert: QuoinFilesNearlyUsed
         expr: process_open_fds{job="quoin"} / process_max_fds{job="quoin"} > 0.8
         for: 10m

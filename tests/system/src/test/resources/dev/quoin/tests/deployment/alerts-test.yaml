@@ -233,6 +233,23 @@ tests:
         exp_alerts:
           - exp_labels: { job: quoin, prefix: /a/, severity: warning }
             exp_annotations: { summary: "Writes to the prefix /a/ exceed its quota and are rejected." }
+  # m1 grows steadily, m2 is large but constant, and m3 has a history that is compacted every 5 minutes.
+  - interval: 1m
+    input_series:
+      - { series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="quoin",instance="m1"}', values: '100+4x90' }
+      - { series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="quoin",instance="m2"}', values: '700+0x90' }
+      - series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="quoin",instance="m3"}'
+        values: '300+0x30 300+20x4 300+20x4 300+20x4 300+20x4 300+20x4 300+20x4 300+20x4'
+      - { series: 'etcd_server_quota_backend_bytes{job="quoin",instance="m1"}', values: '1000+0x90' }
+      - { series: 'etcd_server_quota_backend_bytes{job="quoin",instance="m2"}', values: '1000+0x90' }
+      - { series: 'etcd_server_quota_backend_bytes{job="quoin",instance="m3"}', values: '1000+0x90' }
+    alert_rule_test:
+      - { eval_time: 30m, alertname: QuoinStoreFillsUp }
+      - eval_time: 60m
+        alertname: QuoinStoreFillsUp
+        exp_alerts:
+          - exp_labels: { job: quoin, instance: m1, severity: warning }
+            exp_annotations: { summary: "At its current growth, m1 reaches its quota within 4 hours. Find the prefix with quoinctl du." }
   # One of three members on a shared log is up. The log is healthy for 40 minutes.
   - interval: 1m
     input_series:
