@@ -63,7 +63,7 @@ final class MemberLimits {
                                 + Long.toHexString(member.getID()) + ") " + answer.problem);
             }
         }
-        return limits;
+        return List.copyOf(limits);
     }
 
     private static Answer ask(Run run, Member member, List<LimitRule> expected) {
