@@ -1,5 +1,7 @@
 package dev.quoin.api.storage;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The write transaction. It is also a {@link ReadView}, whose lookups and cursors see the committed state plus the
  * transaction's own writes. On commit, all of the writes become visible to new views atomically, in all tables.
@@ -32,6 +34,38 @@ public interface WriteTxn extends ReadView {
      * @throws IllegalArgumentException for a table that does not belong to this store
      */
     void delete(Table table, byte[] key);
+
+    /**
+     * Gives up the keys from {@code from} (inclusive) to {@code to} (exclusive). The caller never writes to this range
+     * again, and reads it only through views from before the commit. In this transaction and in later views, any of its
+     * records may remain, until {@link StorageBackend#reclaim} removes them.
+     *
+     * <p>The default deletes the records one by one. An engine that can drop a range at once SHOULD override it.
+     *
+     * <p>Blocks: may read from the disk.
+     *
+     * @param maxRecords the number of records that the call may handle one by one; at least 1
+     * @return null if the whole range is discarded. Otherwise the caller continues from the returned key, usually in
+     *     another transaction.
+     * @throws IllegalArgumentException for a table that does not belong to this store
+     */
+    default byte @Nullable [] discard(Table table, byte[] from, byte[] to, int maxRecords) {
+        // The transaction keeps each deleted key in memory.
+        int bytesLeft = 256 << 10;
+        int recordsLeft = maxRecords;
+        try (Cursor records = sweep(table, from, to)) {
+            for (boolean on = records.first(); on; on = records.next()) {
+                byte[] key = new byte[records.key().remaining()];
+                records.key().get(0, key);
+                if (recordsLeft-- <= 0 || bytesLeft <= 0) {
+                    return key;
+                }
+                bytesLeft -= key.length;
+                delete(table, key);
+            }
+        }
+        return null;
+    }
 
     /**
      * Atomically makes the writes and {@code appliedIndex} visible, and ends the transaction. A commit without writes

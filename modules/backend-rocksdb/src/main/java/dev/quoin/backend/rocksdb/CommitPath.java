@@ -3,6 +3,7 @@ package dev.quoin.backend.rocksdb;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backend.support.PendingWrites;
 import dev.quoin.backend.support.StoreLife;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -19,6 +20,7 @@ final class CommitPath {
     private final RocksdbStore store;
     private final StoreLife lifecycle;
     private final Snapshots snapshots;
+    private final DiscardedRanges discards;
     private final WriteOptions options;
     /** Makes RocksDB reject a write during a write stall, which it would otherwise wait out in native code. */
     private final WriteOptions withoutStall;
@@ -37,6 +39,7 @@ final class CommitPath {
             RocksdbStore store,
             StoreLife lifecycle,
             Snapshots snapshots,
+            DiscardedRanges discards,
             DiskSpaceGuard diskSpace,
             Runnable flush,
             NativeObjects natives) {
@@ -46,6 +49,7 @@ final class CommitPath {
         this.longKeys = new LongKeyMode(store);
         this.lifecycle = lifecycle;
         this.snapshots = snapshots;
+        this.discards = discards;
         this.options = natives.add(new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true));
         this.withoutStall = natives.add(new WriteOptions(options).setNoSlowdown(true));
     }
@@ -59,9 +63,10 @@ final class CommitPath {
         failsWhenFull = true;
     }
 
-    void commit(PendingWrites pending, long index) {
+    void commit(PendingWrites pending, List<DiscardedRanges.KeyRange> discarded, long index) {
         lifecycle.checkIndex(index);
         try (WriteBatch batch = new BatchWriter(store.families()).write(pending, index)) {
+            discards.add(batch, discarded);
             long start = System.nanoTime();
             if (failsWhenFull) {
                 writeOrFail(batch);
@@ -70,6 +75,7 @@ final class CommitPath {
             }
             lifecycle.applied(index);
             snapshots.retire();
+            discards.committed(discarded);
             lifecycle.commits().since(start);
             long total = committed + batch.getDataSize(); // No race: only the writer thread updates it.
             committed = total;

@@ -28,6 +28,7 @@ final class Maintenance {
     private final Cache cache;
     private final long filterBytes;
     private final DiskSpaceGuard diskSpace;
+    private final DiscardedRanges discards;
 
     @GuardedBy("this")
     private final List<CompactRangeOptions> running = new ArrayList<>();
@@ -35,7 +36,8 @@ final class Maintenance {
     @GuardedBy("this")
     private boolean stopped;
 
-    Maintenance(RocksdbStore store, NativeOptions options) {
+    Maintenance(RocksdbStore store, NativeOptions options, DiscardedRanges discards) {
+        this.discards = discards;
         this.store = store;
         this.cache = options.cache;
         this.filterBytes = options.memtableFilterBytes;
@@ -64,9 +66,10 @@ final class Maintenance {
         }
         for (ColumnFamilyHandle family : store.families().all()) {
             try {
-                LiveDataEstimate after = LiveDataEstimate.ofFiles(store.db(), family);
-                if (after.bytes() > MIN_COMPACTED_BYTES && after.isMostlyDeleted()) {
-                    reclaim(List.of(family), after.left());
+                LiveDataEstimate files = LiveDataEstimate.ofFiles(store.db(), family);
+                long left = left(family, files);
+                if (files.bytes() > MIN_COMPACTED_BYTES && left < files.bytes() / 2) {
+                    reclaim(List.of(family), left);
                 }
             } catch (RocksDBException e) {
                 throw store.error(e);
@@ -149,7 +152,7 @@ final class Maintenance {
         try {
             long left = 0;
             for (ColumnFamilyHandle family : store.families().all()) {
-                left += LiveDataEstimate.ofFiles(store.db(), family).left();
+                left += left(family, LiveDataEstimate.ofFiles(store.db(), family));
             }
             reclaim(store.families().all(), left);
         } catch (RocksDBException e) {
@@ -157,11 +160,20 @@ final class Maintenance {
         }
     }
 
+    private long left(ColumnFamilyHandle family, LiveDataEstimate files) throws RocksDBException {
+        return Math.max(0, files.left() - discards.remainder(family));
+    }
+
     /** Compacts tables, of which about {@code left} bytes survive. */
     void reclaim(List<ColumnFamilyHandle> families, long left) throws RocksDBException {
         try {
             diskSpace.allow(left);
             for (ColumnFamilyHandle family : families) {
+                if (!discards.writeTombstone(family)) {
+                    // This ends the write stall.
+                    compact(family, null, null);
+                    discards.writeTombstone(family);
+                }
                 collectBlobs(family, true);
                 try {
                     compact(family, null, null);

@@ -28,6 +28,7 @@ final class RocksdbBackend implements StorageBackend {
     private final StoreLife lifecycle;
     private final Snapshots snapshots;
     private final CommitPath commits;
+    private final DiscardedRanges discards;
     private final FlushOptions flushOptions;
     private final boolean readOnly;
     private final Object syncing = new Object();
@@ -49,14 +50,15 @@ final class RocksdbBackend implements StorageBackend {
         this.natives = natives;
         this.lifecycle = new StoreLife(store.directory().toString(), index);
         this.snapshots = new Snapshots(store.db(), lifecycle.gate());
+        this.discards = new DiscardedRanges(store, dense.tables(), snapshots);
         this.room = options.diskSpace;
-        this.commits = new CommitPath(store, lifecycle, snapshots, room, this::flush, natives);
-        this.maintenance = new Maintenance(store, options);
+        this.commits = new CommitPath(store, lifecycle, snapshots, discards, room, this::flush, natives);
+        this.maintenance = new Maintenance(store, options, discards);
         flushOptions = natives.add(new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true));
         DeferredMerges merges =
                 new DeferredMerges(store, dense, config.fileSize(), Tuning.of(KnobSettings.ofProcess()));
         cleaner = new TombstoneCleaner(
-                store, lifecycle, maintenance, room, merges, commits::committed, config.fileSize());
+                store, lifecycle, maintenance, room, merges, discards, commits::committed, config.fileSize());
         if (!readOnly) {
             cleaner.start();
         }
@@ -101,7 +103,10 @@ final class RocksdbBackend implements StorageBackend {
             try {
                 room.requireFor(maintenance.unflushed());
                 commits.requireWritable();
+                long sequence = store.db().getLatestSequenceNumber();
                 store.db().flush(flushOptions, store.families().all());
+                discards.flushed(sequence);
+                discards.unlink();
             } catch (RocksDBException e) {
                 throw Errors.ofWrite(store.directory(), e);
             }

@@ -17,4 +17,11 @@ record RocksdbStore(RocksDB db, Families families, Path directory, TombstoneDebt
     StorageException error(RocksDBException e) {
         return Errors.of(directory, e);
     }
+
+    /** Returns the sequence number up to which no view needs deleted records. */
+    long horizon() throws RocksDBException {
+        long latest = db.getLatestSequenceNumber();
+        long oldestView = db.getLongProperty("rocksdb.oldest-snapshot-sequence");
+        return oldestView == 0 ? latest : oldestView;
+    }
 }

@@ -5,6 +5,9 @@ import dev.quoin.api.storage.Table;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.backend.support.Gate;
 import dev.quoin.backend.support.PendingWrites;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A write transaction, which buffers its writes on the heap and passes them to RocksDB on commit. */
@@ -12,6 +15,7 @@ final class RocksdbWriteTxn extends RocksdbView implements WriteTxn {
     private final PendingWrites pending;
     private final CommitPath path;
     private final DenseMode dense;
+    private final List<DiscardedRanges.KeyRange> discarded = new ArrayList<>();
 
     RocksdbWriteTxn(RocksdbStore store, Gate gate, Snapshots.Shared latest, CommitPath path, DenseMode dense) {
         super(store, gate, latest);
@@ -76,10 +80,25 @@ final class RocksdbWriteTxn extends RocksdbView implements WriteTxn {
     }
 
     @Override
+    public byte @Nullable [] discard(Table table, byte[] from, byte[] to, int maxRecords) {
+        begin();
+        try {
+            store.families().of(table);
+            // RocksDB stops all writes after a tombstone whose bounds are in the wrong order.
+            if (Arrays.compareUnsigned(from, to) < 0) {
+                discarded.add(new DiscardedRanges.KeyRange(table, from, to));
+            }
+            return null;
+        } finally {
+            done();
+        }
+    }
+
+    @Override
     public void commit(long appliedIndex) {
         begin();
         try {
-            path.commit(pending, appliedIndex);
+            path.commit(pending, discarded, appliedIndex);
         } finally {
             done();
         }

@@ -29,7 +29,7 @@ final class Snapshots {
      * open even if no view uses it.
      */
     final class Shared {
-        // This store never deletes ranges, so cursors can skip the check for range tombstones.
+        // Range tombstones cover only discarded ranges, whose records may remain visible, so reads skip the check.
         @SuppressWarnings("deprecation") // the option has no replacement
         final ReadOptions options = new ReadOptions().setIgnoreRangeDeletions(true);
 

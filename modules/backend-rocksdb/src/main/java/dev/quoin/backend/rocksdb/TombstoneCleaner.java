@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Range;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
@@ -25,7 +24,8 @@ import org.rocksdb.Slice;
  * meets cause no extra writes under load. A compaction also rewrites the live records around the range, so it must fit
  * the {@link WriteBudget}. A quiet store also compacts the tables that are mostly deleted.
  *
- * <p>This thread measures the write rate, so it also drives the {@link DeferredMerges}.
+ * <p>This thread measures the write rate, so it also drives the {@link DeferredMerges}. It frees what the last flush
+ * has left of the {@link DiscardedRanges}.
  *
  * <p>RocksDB can instead merge adjacent tombstones into range deletions. Earlier releases ignore those, and would show
  * the deleted records again.
@@ -56,6 +56,7 @@ final class TombstoneCleaner {
     private final Maintenance maintenance;
     private final DiskSpaceGuard diskSpace;
     private final DeferredMerges merges;
+    private final DiscardedRanges discards;
     private final LongSupplier committedBytes;
     private final WriteBudget budget;
     private final long fileSize;
@@ -73,6 +74,7 @@ final class TombstoneCleaner {
             Maintenance maintenance,
             DiskSpaceGuard diskSpace,
             DeferredMerges merges,
+            DiscardedRanges discards,
             LongSupplier committedBytes,
             long fileSize) {
         this.store = store;
@@ -80,6 +82,7 @@ final class TombstoneCleaner {
         this.maintenance = maintenance;
         this.diskSpace = diskSpace;
         this.merges = merges;
+        this.discards = discards;
         this.committedBytes = committedBytes;
         this.budget = new WriteBudget(committedBytes, System::nanoTime);
         this.fileSize = fileSize;
@@ -109,6 +112,7 @@ final class TombstoneCleaner {
                 if (System.nanoTime() - periodEnd >= 0) {
                     bytesInLastPeriod = committedBytes.getAsLong() - bytes;
                     attempt(this::adaptMerges);
+                    attempt(this::freeDiscarded);
                     if (bytesInLastPeriod < QUIET_BYTES) {
                         attempt(this::compactMostlyDeleted);
                     }
@@ -148,6 +152,22 @@ final class TombstoneCleaner {
         return false;
     }
 
+    /** Unlinks the files that a view has kept. A quiet store has no merges that would drop the rest of their range. */
+    private boolean freeDiscarded() throws RocksDBException {
+        discards.unlink();
+        if (bytesInLastPeriod < QUIET_BYTES) {
+            discards.compactRemainders((family, range) -> {
+                boolean compacts = fits(RewriteEstimate.of(store.db(), family, range.from(), range.to()))
+                        && discards.writeTombstone(family);
+                if (compacts) {
+                    maintenance.compact(family, range.from(), range.to());
+                }
+                return compacts;
+            });
+        }
+        return false;
+    }
+
     private boolean settle(Due debt) throws RocksDBException {
         ColumnFamilyHandle family = store.families().of(debt.table());
         long tableBytes = store.db().getLongProperty(family, FILE_BYTES);
@@ -168,7 +188,7 @@ final class TombstoneCleaner {
             store.debts().defer(debt, debt.skips() + TombstoneDebts.MIN_PRICE);
             return false;
         }
-        long horizon = horizon();
+        long horizon = store.horizon();
         // While one view stays open, a second compaction could drop nothing more.
         boolean compacts = horizon != debt.horizon() && fits(bytes);
         try {
@@ -195,14 +215,6 @@ final class TombstoneCleaner {
         }
     }
 
-    /** Returns the sequence number up to which no view needs deleted records. */
-    private long horizon() throws RocksDBException {
-        RocksDB db = store.db();
-        long latest = db.getLatestSequenceNumber();
-        long oldestView = db.getLongProperty("rocksdb.oldest-snapshot-sequence");
-        return oldestView == 0 ? latest : oldestView;
-    }
-
     /**
      * Returns true if a flush and a compaction's output leave the volume's reserve untouched. The input does not count
      * as freed, because a cursor or a snapshot transfer may keep its files.
@@ -213,7 +225,7 @@ final class TombstoneCleaner {
     }
 
     private boolean compactMostlyDeleted() throws RocksDBException {
-        long horizon = horizon();
+        long horizon = store.horizon();
         for (ColumnFamilyHandle family : store.families().all()) {
             // Each deletion has a sequence number. The estimate opens every file, so it waits until enough have passed.
             if (horizon - examinedAt.getOrDefault(family, 0L) >= WriteBudget.MANY_DELETIONS) {

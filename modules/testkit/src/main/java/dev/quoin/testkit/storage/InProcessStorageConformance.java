@@ -16,6 +16,7 @@ public abstract class InProcessStorageConformance
                 IterationTests,
                 ScanTests,
                 AgingTests,
+                DiscardTests,
                 BufferTests,
                 ViewTests,
                 EngineReadTests,

@@ -1,0 +1,190 @@
+package dev.quoin.backend.rocksdb;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.quoin.api.storage.Table;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Range;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * Frees the ranges that transactions have discarded. Thread-safe.
+ *
+ * <p>The files that lie entirely in a table's latest range are unlinked. That takes effect at once, for all views and
+ * after a crash, so it waits until the commit is durable and no earlier view is open.
+ *
+ * <p>A range tombstone lets merges drop the remaining records. Reads ignore it, which the contract allows. The flushed
+ * file that holds it overlaps all files up to the newest writes, which are then merged again. A range therefore gets a
+ * tombstone only if much of it remains, before a manual compaction, or if a later range does not include it.
+ */
+final class DiscardedRanges {
+    /** A smaller remainder is not worth a compaction. */
+    private static final long MIN_COMPACTED_BYTES = 2L << 20;
+
+    /** The share of a table that a range may take without a tombstone. */
+    private static final double MAX_REMAINING_SHARE = 0.2;
+
+    private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
+
+    private final RocksdbStore store;
+    private final RocksDB db;
+    private final Snapshots snapshots;
+    private final Map<ColumnFamilyHandle, Committed> latest = new ConcurrentHashMap<>();
+
+    /** All commits up to this sequence number are durable. */
+    private volatile long durable;
+
+    /** The keys of a table from {@code from} (inclusive) to {@code to} (exclusive). */
+    @SuppressWarnings("ArrayRecordComponent") // Ranges are never compared or modified.
+    record KeyRange(Table table, byte[] from, byte[] to) {
+        boolean includes(KeyRange other) {
+            return Arrays.compareUnsigned(from, other.from) <= 0 && Arrays.compareUnsigned(to, other.to) >= 0;
+        }
+    }
+
+    private static final class Committed {
+        final KeyRange range;
+        final long sequence;
+        volatile boolean isUnlinked;
+        volatile boolean hasTombstone;
+        volatile boolean isFreed;
+
+        Committed(KeyRange range, long sequence) {
+            this.range = range;
+            this.sequence = sequence;
+        }
+    }
+
+    /** Loads the latest range of each table, whose files an earlier process may have left. */
+    DiscardedRanges(RocksdbStore store, List<Table> tables, Snapshots snapshots) {
+        this.store = store;
+        this.db = store.db();
+        this.snapshots = snapshots;
+        try {
+            for (Table table : tables) {
+                byte[] from = db.get(store.families().meta(), row(table, "from"));
+                byte[] to = db.get(store.families().meta(), row(table, "to"));
+                if (from != null && to != null) {
+                    latest.put(store.families().of(table), new Committed(new KeyRange(table, from, to), 0));
+                }
+            }
+        } catch (RocksDBException e) {
+            throw store.error(e);
+        }
+    }
+
+    private static byte[] row(Table table, String bound) {
+        return ("discarded/" + table.name() + "/" + bound).getBytes(US_ASCII);
+    }
+
+    /** Adds a transaction's ranges to its batch. */
+    void add(WriteBatch batch, Collection<KeyRange> ranges) throws RocksDBException {
+        Map<ColumnFamilyHandle, KeyRange> added = new HashMap<>();
+        for (KeyRange range : ranges) {
+            ColumnFamilyHandle family = store.families().of(range.table());
+            Committed committed = latest.get(family);
+            KeyRange previous = added.getOrDefault(family, committed == null ? range : committed.range);
+            if (!range.includes(previous)) {
+                batch.deleteRange(family, previous.from(), previous.to());
+            }
+            added.put(family, range);
+            batch.put(store.families().meta(), row(range.table(), "from"), range.from());
+            batch.put(store.families().meta(), row(range.table(), "to"), range.to());
+        }
+    }
+
+    /** Called by the writer after it has written that batch. */
+    void committed(Collection<KeyRange> ranges) {
+        for (KeyRange range : ranges) {
+            latest.put(store.families().of(range.table()), new Committed(range, db.getLatestSequenceNumber()));
+        }
+    }
+
+    /** Called after a flush of all commits up to a sequence number. Calls must not overlap. */
+    void flushed(long sequence) {
+        durable = sequence;
+    }
+
+    /** Unlinks the files that neither a view nor the recovery from a crash can need. */
+    void unlink() throws RocksDBException {
+        for (Map.Entry<ColumnFamilyHandle, Committed> entry : latest.entrySet()) {
+            ColumnFamilyHandle family = entry.getKey();
+            Committed discard = entry.getValue();
+            if (discard.isFreed || discard.sequence > Math.min(durable, store.horizon())) {
+                continue;
+            }
+            // Files leave level 0 only later, so this is repeated.
+            db.deleteFilesInRanges(family, List.of(discard.range.from(), discard.range.to()), false);
+            discard.isUnlinked = true;
+            if (!discard.hasTombstone && remainingShare(family, discard.range) > MAX_REMAINING_SHARE) {
+                discard.hasTombstone = writeTombstone(family);
+            }
+        }
+    }
+
+    /** Estimates the bytes of a table's files that belong to its latest range. */
+    long remainder(ColumnFamilyHandle family) throws RocksDBException {
+        Committed discard = latest.get(family);
+        if (discard == null) {
+            return 0;
+        }
+        long bytes = db.getLongProperty(family, FILE_BYTES) + db.getLongProperty(family, "rocksdb.live-blob-file-size");
+        return (long) (bytes * remainingShare(family, discard.range));
+    }
+
+    private double remainingShare(ColumnFamilyHandle family, KeyRange range) throws RocksDBException {
+        try (Slice from = new Slice(range.from());
+                Slice to = new Slice(range.to())) {
+            long inside = db.getApproximateSizes(
+                            family, List.of(new Range(from, to)), SizeApproximationFlag.INCLUDE_FILES)[0];
+            return Math.min(1, (double) inside / Math.max(1, db.getLongProperty(family, FILE_BYTES)));
+        }
+    }
+
+    /** Compacts a range, and returns false if that must wait. */
+    interface Compactor {
+        boolean compact(ColumnFamilyHandle family, KeyRange range) throws RocksDBException;
+    }
+
+    /** Compacts each unlinked range once, if much of it remains in level 0 or in files that have other records too. */
+    void compactRemainders(Compactor compactor) throws RocksDBException {
+        for (Map.Entry<ColumnFamilyHandle, Committed> entry : latest.entrySet()) {
+            Committed discard = entry.getValue();
+            if (discard.isUnlinked && !discard.isFreed) {
+                discard.isFreed = remainder(entry.getKey()) < MIN_COMPACTED_BYTES
+                        || compactor.compact(entry.getKey(), discard.range);
+            }
+        }
+    }
+
+    /** Writes the tombstone of a table's latest range. Returns false if a write stall prevents that. */
+    boolean writeTombstone(ColumnFamilyHandle family) throws RocksDBException {
+        Committed discard = latest.get(family);
+        if (discard == null) {
+            return true;
+        }
+        try (WriteOptions options = new WriteOptions().setDisableWAL(true).setNoSlowdown(true)) {
+            db.deleteRange(family, options, discard.range.from(), discard.range.to());
+            snapshots.retire();
+            return true;
+        } catch (RocksDBException e) {
+            // Waiting for the end of a write stall could mean waiting for the caller's compaction.
+            if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
+                throw e;
+            }
+            return false;
+        }
+    }
+}
