@@ -9,6 +9,7 @@ import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.cluster.AlarmGate;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.cluster.CompactionRequests;
 import dev.quoin.core.cluster.MemberAttributes;
 import dev.quoin.core.cluster.StateRules;
 import dev.quoin.core.kv.KeyWrites;
@@ -28,7 +29,6 @@ import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.Nesting;
 import dev.quoin.core.wire.PlainEncoding;
-import dev.quoin.core.wire.PrivateFields;
 import dev.quoin.core.wire.WireException;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
@@ -214,10 +214,10 @@ public final class Operations {
             compacting.accept(upTo);
         }
         txn.compact(upTo);
-        // The proposer sets the private field if all members can remove orphans.
-        if (PrivateFields.isIn(request)) {
+        if (CompactionRequests.allowsOrphanRemoval(request)) {
             txn.allowOrphanRemoval();
         }
+        txn.planGenerations(CompactionRequests.allowsGenerations(request));
         return CompactionResponse.newBuilder()
                 .setHeader(headers.message(txn.revision()))
                 .build()

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberVersion(String server, String cluster, int rules, int formats, boolean etcd, QuotaReport quota) {
     /**
-     * The format level of this release. Level 4 adds the removal of orphaned versions by a compaction. etcd members
-     * have level 0.
+     * The format level of this release. Level 4 adds the removal of orphaned versions by a compaction, and level 5 adds
+     * the generations of the history. etcd members have level 0.
      */
-    public static final int FORMATS = 4;
+    public static final int FORMATS = 5;
 
     /** Describes a member that cannot share a cluster with this release, and names the upgrade step. */
     public static final String TOO_OLD =

@@ -2,6 +2,7 @@ package dev.quoin.core.maintenance;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
+import dev.quoin.core.cluster.CompactionRequests;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.cluster.PeerVersions;
 import dev.quoin.core.propose.Proposal;

@@ -74,6 +74,10 @@ public final class Compactor implements AutoCloseable {
         last = meters.gauge(
                 "etcd_debugging_mvcc_db_compaction_last",
                 "The unix time of the last db compaction. Resets to 0 on start.");
+        meters.gauge(
+                "quoin_store_history_generations",
+                "The number of generations in which the store keeps its history.",
+                store::generations);
         this.agent = host.startAgent("compactor", INBOX, () -> {});
         this.cacheTrimmer = new RecordCacheTrimmer(store, agent, meters);
     }

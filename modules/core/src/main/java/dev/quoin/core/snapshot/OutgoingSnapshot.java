@@ -6,6 +6,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.Table;
 import dev.quoin.core.etcdformat.EtcdSnapshot;
+import dev.quoin.core.store.History;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import java.nio.ByteBuffer;
@@ -89,7 +90,9 @@ public final class OutgoingSnapshot implements SnapshotSource {
         }
         while (nextTable < Tables.ALL.size()) {
             closeRows();
-            Cursor next = view.sweep(Tables.ALL.get(nextTable++), null, null);
+            Table table = Tables.ALL.get(nextTable++);
+            Cursor next =
+                    view.sweep(table, table == Tables.HISTORY ? History.of(view).firstRow() : null, null);
             rows = next;
             if (next.first()) {
                 return true;

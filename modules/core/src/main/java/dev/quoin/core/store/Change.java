@@ -85,6 +85,6 @@ public record Change(LogRow row, Kind kind) {
     }
 
     private byte @Nullable [] previous(StoreView view) {
-        return hasPrevious() ? view.backend().getArray(Tables.HISTORY, HistoryKey.of(row.key(), row.previous())) : null;
+        return hasPrevious() ? view.history().get(row.key(), row.previous(), row.revision()) : null;
     }
 }

@@ -22,6 +22,7 @@ final class CommittedState {
     private volatile long compacted;
     private volatile long compactedDone;
     private volatile boolean hasUnfinished;
+    private volatile Generations generations = Generations.NONE;
 
     CommittedState(StorageBackend backend) {
         this.backend = backend;
@@ -31,6 +32,11 @@ final class CommittedState {
         revision = StoreMeta.REVISION.read(view, Store.FIRST_REVISION);
         compacted = StoreMeta.COMPACTED.read(view, -1);
         compactedDone = StoreMeta.COMPACTED_DONE.read(view, -1);
+        generations = Generations.read(view);
+    }
+
+    Generations generations() {
+        return generations;
     }
 
     long revision() {
@@ -57,14 +63,16 @@ final class CommittedState {
         revision = batch.endedRevision();
         compacted = batch.compacted();
         hasUnfinished = isPart;
+        generations = batch.generations();
         commits.incrementAndGet();
     }
 
     /** Commits a compaction step, after which the compaction at {@code doneUpTo} is the last finished one. */
-    void commitRemoval(WriteTxn txn, long doneUpTo) {
+    void commitRemoval(WriteTxn txn, long doneUpTo, Generations remaining) {
         commits.incrementAndGet();
         txn.commit(backend.appliedIndex());
         compactedDone = doneUpTo;
+        generations = remaining;
         commits.incrementAndGet();
     }
 
@@ -83,14 +91,16 @@ final class CommittedState {
         long last = revision;
         long gone = compacted;
         boolean partial = hasUnfinished;
+        Generations layout = generations;
         ReadView view = backend.openView();
         if ((before & 1) == 0 && commits.get() == before) {
-            return new StoreView(view, last, gone, partial);
+            return new StoreView(view, last, gone, partial, layout);
         }
         return new StoreView(
                 view,
                 StoreMeta.REVISION.read(view, Store.FIRST_REVISION),
                 StoreMeta.COMPACTED.read(view, -1),
-                UnfinishedRevision.isMarked(view));
+                UnfinishedRevision.isMarked(view),
+                Generations.read(view));
     }
 }

@@ -6,6 +6,7 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes compacted versions in small steps, so that other writes can run in between.
@@ -14,6 +15,9 @@ import java.util.List;
  * superseded, and that version is removed. If the row records a deletion and its revision is below the compacted
  * revision, the deletion itself is removed as well. Steps are idempotent, so a crash costs at most a rescan from the
  * last finished compaction.
+ *
+ * <p>If a whole {@linkplain Generations generation} is compacted, its versions are not deleted one by one. Each counts
+ * as removed once its revision log row is deleted, and the backend discards the generation after the last of them.
  *
  * <p>One compaction of a store from an earlier build also scans the history table for {@link Orphans}.
  *
@@ -42,8 +46,8 @@ public final class Compaction {
     /** True between the first and the last step of a compaction. */
     private boolean isUnderWay;
 
-    /** The store's generation that {@link #position} belongs to. */
-    private long generation;
+    /** The store's number of replacements when {@link #position} was set. */
+    private long replacements;
 
     private byte[] position = Keys.EMPTY;
     /**
@@ -53,6 +57,9 @@ public final class Compaction {
     private long upTo;
     /** The next row of the history table to check for being an orphan. */
     private byte[] historyPosition = Keys.EMPTY;
+
+    /** The first row of the dropped generations that the backend may not have discarded, or null if there is none. */
+    private byte @Nullable [] discardFrom;
 
     /**
      * True if this scan resumes a compaction that a process exit interrupted. Some versions may then have been removed
@@ -70,11 +77,12 @@ public final class Compaction {
     }
 
     private void restart() {
-        generation = store.generation();
+        replacements = store.replacements();
         position = LogRow.lowerBound(Math.max(0, store.compactedDone()));
         historyPosition = Keys.EMPTY;
         isUnderWay = false;
         isResumed = isPending();
+        discardFrom = isResumed && store.generations() > 0 ? Generations.origin() : null;
     }
 
     /** Returns true if compacted versions remain to be removed. */
@@ -104,7 +112,7 @@ public final class Compaction {
             if (done) {
                 StoreMeta.COMPACTED_DONE.write(txn, doneUpTo);
             }
-            store.committed().commitRemoval(txn, doneUpTo);
+            store.committed().commitRemoval(txn, doneUpTo, step.generations);
             store.usage().prefixes().commit();
             return done;
         } finally {
@@ -132,14 +140,17 @@ public final class Compaction {
         /** The number of bytes by which the store shrank. */
         private long removedBytes;
 
+        private Generations generations = Generations.NONE;
+
         /** Runs the step, and returns true if all rows up to the compacted revision have been processed. */
         boolean run(WriteTxn txn) {
             stepBegan = clock.nanoTime();
             // Read the store's state only now that this step holds the writer's lock. Until the lock was taken, a
             // snapshot could have replaced the store.
-            if (generation != store.generation()) {
+            if (replacements != store.replacements()) {
                 restart();
             }
+            generations = store.committed().generations();
             if (!isPending()) {
                 upTo = store.compactedDone();
                 return true;
@@ -151,6 +162,10 @@ public final class Compaction {
             long maxRows = Math.clamp(owedRows, rowsPerStep, (long) MAX_GROWTH * rowsPerStep);
             lastRows = 0;
             isUnderWay = scanLog(txn, maxRows) || (Orphans.areDue(txn, upTo) && scanHistory(txn, maxRows));
+            if (discardFrom != null) {
+                discardFrom = txn.discard(Tables.HISTORY, discardFrom, generations.start(0), (int) maxRows);
+                isUnderWay |= discardFrom != null;
+            }
             if (!isUnderWay) {
                 // The next compaction must scan this compaction's last revision again, because the deletions at that
                 // revision were kept.
@@ -168,11 +183,22 @@ public final class Compaction {
                     LogRow row = LogRow.read(rows.key(), rows.value());
                     keyBytes += row.key().length;
                     position = Keys.after(Keys.copy(rows.key()));
+                    dropGenerationsBefore(txn, row.revision());
                     removeBefore(txn, row);
                     removeDeletion(txn, row);
                     on = rows.next();
                 }
+                if (!on) {
+                    dropGenerationsBefore(txn, upTo);
+                }
                 return on;
+            }
+        }
+
+        private void dropGenerationsBefore(WriteTxn txn, long revision) {
+            while (generations.oldestEndsBefore(revision)) {
+                generations = generations.dropOldest(txn);
+                discardFrom = discardFrom == null ? Generations.origin() : discardFrom;
             }
         }
 
@@ -202,7 +228,7 @@ public final class Compaction {
             for (ByteBuffer row : compacted) {
                 byte[] key = HistoryKey.userKey(row);
                 if (!Orphans.isNeededAfter(txn, key, HistoryKey.revision(row), upTo)) {
-                    remove(txn, key, HistoryKey.revision(row), -1);
+                    remove(txn, key, HistoryKey.revision(row), upTo, -1);
                 }
             }
             if (!on) {
@@ -214,33 +240,38 @@ public final class Compaction {
 
         private void removeBefore(WriteTxn txn, LogRow row) {
             if (row.previous() != 0 && row.revision() > store.compactedDone()) {
-                isResumed &= remove(txn, row.key(), row.previous(), row.previousBytes()) == 0;
+                isResumed &= remove(txn, row.key(), row.previous(), row.revision(), row.previousBytes()) == 0;
             }
         }
 
         private void removeDeletion(WriteTxn txn, LogRow row) {
             if (row.deletion() && row.revision() < upTo) {
-                remove(txn, row.key(), row.revision(), 0);
+                remove(txn, row.key(), row.revision(), row.revision(), 0);
                 store.index().removeOrphans(txn, row.key(), row.revision());
             }
         }
 
         /**
-         * Removes a version, and returns its size. {@code recordBytes} is its length, or -1 if the log row does not
-         * record it.
+         * Removes a version that revision {@code writtenAt} moved to the history, and returns its size.
+         * {@code recordBytes} is its length, or -1 if the log row does not record it.
          */
-        private long remove(WriteTxn txn, byte[] key, long revision, int recordBytes) {
+        private long remove(WriteTxn txn, byte[] key, long revision, long writtenAt, int recordBytes) {
             byte[] history = HistoryKey.of(key, revision);
             long bytes;
             if (recordBytes >= 0 && !isResumed) {
                 bytes = StoreSize.of(key.length, recordBytes);
             } else {
-                ByteBuffer version = txn.get(Tables.HISTORY, history);
-                bytes = version == null ? 0 : StoreSize.of(key.length, version.remaining());
+                byte[] version = new History(txn, generations).get(key, revision, writtenAt);
+                bytes = version == null ? 0 : StoreSize.of(key.length, version.length);
             }
             removedBytes += bytes;
             store.usage().prefixes().add(key, -bytes, 0);
-            txn.delete(Tables.HISTORY, history);
+            int part = generations.partOf(writtenAt, history);
+            if (part == 0 && generations.oldestEndsBefore(upTo)) {
+                generations = generations.drainOldest(txn);
+            } else {
+                txn.delete(Tables.HISTORY, generations.row(part, history));
+            }
             store.index().remove(txn, key, revision);
             txn.delete(Tables.LOG, LogRow.key(revision, key));
             return bytes;

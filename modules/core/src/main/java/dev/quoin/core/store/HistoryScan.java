@@ -36,7 +36,7 @@ final class HistoryScan implements KeyScan {
     }
 
     private KeyScan merge() {
-        StoreView.Cursors cursors = view.cursors(once);
+        StoreView.Cursors cursors = view.cursorsAt(revision, once);
         return view.opened(
                 descending
                         ? new DescendingScan(view, cursors, range, revision, false, this::mayVisit)

@@ -15,6 +15,7 @@ final class KeyRows {
     private BlockCounts counts;
     private final TrackedPrefixes prefixes;
     private final RecordCache heads;
+    private final HistoryWriter history;
     private final KvRecord previous = new KvRecord();
     private long addedBytes;
     /** The revision of the last deletion. Only a put in that revision needs to look for a deletion of its key. */
@@ -27,7 +28,8 @@ final class KeyRows {
     private byte[] key = Keys.EMPTY;
     private byte @Nullable [] before;
 
-    KeyRows(WriteTxn txn, BlockCounts counts, TrackedPrefixes prefixes, RecordCache heads) {
+    KeyRows(WriteTxn txn, BlockCounts counts, TrackedPrefixes prefixes, RecordCache heads, HistoryWriter history) {
+        this.history = history;
         this.txn = txn;
         this.counts = counts;
         this.prefixes = prefixes;
@@ -67,7 +69,7 @@ final class KeyRows {
             row = putAfter(deletion);
         } else if (head != null) {
             oldLease = previous.lease();
-            txn.put(Tables.HISTORY, HistoryKey.of(key, previous.modRevision()), head);
+            history.put(txn, revision, HistoryKey.of(key, previous.modRevision()), head);
             row = LogRow.change(sub, false, previous.modRevision(), head.length);
         } else {
             // A version above 1 means that the key is not new, although its previous version has been compacted away.
@@ -93,7 +95,7 @@ final class KeyRows {
         if (deletion.deletedPut() != null) {
             throw new IllegalArgumentException("revision " + revision + " sets a key twice, expected at most once");
         }
-        txn.delete(Tables.HISTORY, HistoryKey.of(key, revision));
+        history.delete(txn, revision, HistoryKey.of(key, revision));
         grow(-StoreSize.of(key.length, 0), 0);
         hasEarlierDeletions = true;
         return new LogRow(
@@ -131,7 +133,7 @@ final class KeyRows {
             LeaseKeys.move(txn, key, previous.lease(), 0);
         }
         txn.put(Tables.LOG, LogRow.key(revision, key), row);
-        txn.put(Tables.HISTORY, HistoryKey.of(key, revision), Keys.EMPTY);
+        history.put(txn, revision, HistoryKey.of(key, revision), Keys.EMPTY);
         grow(StoreSize.of(key.length, 0), head == null ? 0 : -1);
     }
 
@@ -141,7 +143,7 @@ final class KeyRows {
     }
 
     private byte[] superseded(byte[] head) {
-        txn.put(Tables.HISTORY, HistoryKey.of(key, previous.modRevision()), head);
+        history.put(txn, revision, HistoryKey.of(key, previous.modRevision()), head);
         return LogRow.change(sub, true, previous.modRevision(), head.length);
     }
 

@@ -17,7 +17,8 @@ import java.util.function.BooleanSupplier;
  * compaction request therefore says whether all members can remove orphans. The first such request records the current
  * revision, after which no link is lost. The first one that compacts up to that revision makes the removal due. From
  * then on, no readable revision needs a version without a link, and hashes omit the orphans that still exist. The
- * {@link Compaction} scans the history table for them, once in the life of a store.
+ * {@link Compaction} scans the history table for them, once in the life of a store. Until then, that table has no
+ * {@link Generations}.
  */
 public final class Orphans {
     private static final long ABSENT = 0;
@@ -29,6 +30,11 @@ public final class Orphans {
     static void markAbsent(WriteTxn txn) {
         StoreMeta.ORPHANS_UP_TO.write(txn, ABSENT);
         StoreMeta.ORPHANS_DUE.delete(txn);
+    }
+
+    /** Returns true if the store is known to have no orphans. */
+    static boolean areAbsent(ReadView view) {
+        return StoreMeta.ORPHANS_UP_TO.read(view, UNKNOWN) == ABSENT;
     }
 
     /** Applies the permission of a compaction request. */
@@ -55,7 +61,7 @@ public final class Orphans {
      * @throws KeyHash.Interrupted if {@code stop} returns true
      */
     public static boolean exist(StoreView view, BooleanSupplier stop) {
-        if (StoreMeta.ORPHANS_UP_TO.read(view.backend(), UNKNOWN) == ABSENT) {
+        if (areAbsent(view.backend())) {
             return false;
         }
         long done = view.compactedDone();

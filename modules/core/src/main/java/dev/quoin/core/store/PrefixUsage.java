@@ -113,7 +113,7 @@ public final class PrefixUsage {
             }
         }
         byte[] historyEnd = end == null ? null : HistoryKey.lowerBound(end);
-        try (Cursor rows = view.sweep(Tables.HISTORY, HistoryKey.lowerBound(prefix), historyEnd)) {
+        try (Cursor rows = History.of(view).sweep(HistoryKey.lowerBound(prefix), historyEnd)) {
             for (boolean on = rows.first(); on && isWanted.getAsBoolean(); on = rows.next()) {
                 foundBytes += StoreSize.ofRow(Tables.HISTORY, rows);
                 bytes.scanned(foundBytes);

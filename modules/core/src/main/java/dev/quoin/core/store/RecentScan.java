@@ -77,12 +77,12 @@ final class RecentScan implements KeyScan {
         if (modRevision == 0) {
             return owner.past(key, revision);
         }
-        byte[] version = owner.backend().getArray(Tables.HISTORY, HistoryKey.of(key, modRevision));
-        if (version == null || version.length == 0) {
+        ByteBuffer version = owner.history().find(key, modRevision, revision);
+        if (version == null || !version.hasRemaining()) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT, "a changed key has no version with revision " + modRevision);
         }
-        return ByteBuffer.wrap(version);
+        return ByteBuffer.wrap(Keys.copy(version));
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class RevisionLoader implements VersionSink, AutoCloseable {
         this.backend = backend;
         this.txn = backend.begin();
         this.counts = new BlockCounts(txn, BlockCounts.MAX_KEYS, blocks);
-        this.keys = new KeyRows(txn, counts, new TrackedPrefixes(), RecordCache.disabled());
+        this.keys = new KeyRows(txn, counts, new TrackedPrefixes(), RecordCache.disabled(), new HistoryWriter(0));
         StoreMeta.FORMAT.write(txn, StoreFormat.BASE);
         StoreMeta.COUNTS_VERIFIED.write(txn, 1);
         Orphans.markAbsent(txn);

@@ -1,7 +1,6 @@
 package dev.quoin.core.store;
 
 import dev.quoin.api.storage.Cursor;
-import dev.quoin.api.storage.Table;
 import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
@@ -39,9 +38,9 @@ public final class ScanChecksum {
      */
     public static int of(StoreView view, long revision, BooleanSupplier stop) {
         ScanChecksum checksum = new ScanChecksum(view, revision, stop);
-        checksum.scan(Tables.HEAD, checksum::addHead);
-        checksum.scan(Tables.HISTORY, checksum::addHistory);
-        checksum.scan(Tables.LOG, checksum::addLog);
+        checksum.scan(view.backend().sweep(Tables.HEAD, null, null), checksum::addHead);
+        checksum.scan(view.history().sweep(null, null), checksum::addHistory);
+        checksum.scan(view.backend().sweep(Tables.LOG, null, null), checksum::addLog);
         return Long.hashCode(checksum.sum);
     }
 
@@ -49,8 +48,8 @@ public final class ScanChecksum {
         void visit(Cursor row);
     }
 
-    private void scan(Table table, Visitor visitor) {
-        try (Cursor rows = view.backend().sweep(table, null, null)) {
+    private void scan(Cursor rows, Visitor visitor) {
+        try (rows) {
             long seen = 0;
             for (boolean on = rows.first(); on; on = rows.next()) {
                 if (seen++ % ROWS_PER_STOP_CHECK == 0 && stop.getAsBoolean()) {

@@ -37,13 +37,14 @@ public final class Store {
     private final ClientViews clientViews;
     private final KnownBlocks blocks;
     private final RecordCache records;
+    private final HistoryWriter history;
     private final PageCounts pageCounts = new PageCounts();
 
     /** Written only under the writer's lock. */
     private final AtomicLong progress = new AtomicLong();
 
     /** The number of times that a snapshot has replaced the backend. */
-    private volatile long generation;
+    private volatile long replacements;
 
     private volatile Scratch scratch;
 
@@ -57,6 +58,7 @@ public final class Store {
         this.blocks = new KnownBlocks(tuning.knownBlocks());
         this.records = new RecordCache(
                 writer, Math.clamp(cacheBytes, 0, tuning.recordCacheBytes()), tuning.verifyRecordCache());
+        this.history = new HistoryWriter(tuning.generationBytes());
         this.scratch = Scratch.inMemory(tuning.sortBytes());
     }
 
@@ -95,6 +97,7 @@ public final class Store {
             removals.reset(compacted());
             usage.size().load(view, compactedDone(), revision() == FIRST_REVISION);
             index.load(view);
+            history.reset(revision());
         }
     }
 
@@ -115,7 +118,7 @@ public final class Store {
                 removals.reset(Long.MAX_VALUE);
                 records.clear();
                 swap.run();
-                generation++;
+                replacements++;
                 pageCounts.clear();
                 blocks.clear();
                 load();
@@ -128,8 +131,8 @@ public final class Store {
     }
 
     /** Returns the number of times that the content was {@linkplain #replace replaced}. */
-    long generation() {
-        return generation;
+    long replacements() {
+        return replacements;
     }
 
     /** Returns a counter that rises while the writer works through a long request. Thread-safe. */
@@ -248,6 +251,11 @@ public final class Store {
         return index;
     }
 
+    /** Returns the number of {@link Generations} in the history. Thread-safe. */
+    public int generations() {
+        return committed.generations().count();
+    }
+
     /** Opens a view of the committed state. */
     public StoreView openView() {
         return committed.openView().of(this);
@@ -306,7 +314,8 @@ public final class Store {
             }
             usage.prefixes().discard();
             records.beginBatch();
-            return new StoreTxn(this, backend.begin(), blocks, tuning.partBytes(), listener);
+            history.beginBatch(committed.generations());
+            return new StoreTxn(this, backend.begin(), blocks, history, tuning.partBytes(), listener);
         } catch (RuntimeException e) {
             writer.unlock();
             throw e;

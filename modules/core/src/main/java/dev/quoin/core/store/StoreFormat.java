@@ -23,16 +23,19 @@ public final class StoreFormat {
      */
     static final long WITH_EARLIER_DELETIONS = 5;
 
+    /** The format version of a store whose history table has {@link Generations}. It includes the earlier ones. */
+    static final long WITH_GENERATIONS = 6;
+
     private StoreFormat() {}
 
     /** Throws a {@link StorageException} if the tables have an unknown format. */
     static void requireKnown(ReadView view) {
         long format = StoreMeta.FORMAT.read(view, BASE);
-        if (format != BASE && format != WITH_RULES && format != WITH_EARLIER_DELETIONS) {
+        if (format != BASE && format != WITH_RULES && format != WITH_EARLIER_DELETIONS && format != WITH_GENERATIONS) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
                     "the data has format " + format + ", but this version reads formats " + BASE + ", " + WITH_RULES
-                            + " and " + WITH_EARLIER_DELETIONS,
+                            + ", " + WITH_EARLIER_DELETIONS + " and " + WITH_GENERATIONS,
                     new ConfigException("the data needs another version of Quoin"));
         }
     }

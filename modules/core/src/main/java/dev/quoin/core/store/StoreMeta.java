@@ -7,7 +7,7 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The scalar values in the meta table. Each is 8 bytes, big-endian. Early releases ignore any trailing bytes. */
+/** The single values in the meta table. Numbers have 8 bytes, big-endian. Early releases ignore any trailing bytes. */
 enum StoreMeta {
     /** The version of the tables' format. */
     FORMAT("format"),
@@ -33,6 +33,8 @@ enum StoreMeta {
     INDEXED("indexed"),
     /** The largest size before a compaction step, since the last defragmentation. */
     PEAK("peak"),
+    /** The {@link Generations} of the history table. Missing if it has none. */
+    GENERATIONS("generations"),
     /** The compacted revision. */
     COMPACTED("compacted"),
     /** The revision of the last finished compaction, whose obsolete versions have all been removed. */
@@ -57,6 +59,10 @@ enum StoreMeta {
 
     void write(WriteTxn txn, long value) {
         txn.put(Tables.META, key, Keys.ofLong(value));
+    }
+
+    void write(WriteTxn txn, byte[] value) {
+        txn.put(Tables.META, key, value);
     }
 
     void delete(WriteTxn txn) {

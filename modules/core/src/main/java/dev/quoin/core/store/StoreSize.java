@@ -96,7 +96,9 @@ final class StoreSize {
 
     private static long scan(ReadView view, Table table, BooleanSupplier isWanted) {
         long sum = 0;
-        try (Cursor rows = view.sweep(table, null, null)) {
+        try (Cursor rows = table == Tables.HEAD
+                ? view.sweep(table, null, null)
+                : History.of(view).sweep(null, null)) {
             for (boolean on = rows.first(); on && isWanted.getAsBoolean(); on = rows.next()) {
                 sum += ofRow(table, rows);
             }

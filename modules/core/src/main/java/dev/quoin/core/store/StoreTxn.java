@@ -37,6 +37,7 @@ public final class StoreTxn extends StoreView {
     private WriteTxn txn;
     private BlockCounts counts;
     private final KeyRows rows;
+    private final HistoryWriter history;
 
     /** The revisions of the requests that have ended but are not committed yet. */
     private List<RevisionEvents> revisions = new ArrayList<>();
@@ -81,8 +82,9 @@ public final class StoreTxn extends StoreView {
         void firstPartCommitted(List<RevisionEvents> revisions, long appliedIndex);
     }
 
-    StoreTxn(Store store, WriteTxn txn, KnownBlocks blocks, int partBytes, Listener listener) {
-        super(txn, store.revision(), store.compacted());
+    StoreTxn(Store store, WriteTxn txn, KnownBlocks blocks, HistoryWriter history, int partBytes, Listener listener) {
+        super(txn, store.revision(), store.compacted(), false, history.generations());
+        this.history = history;
         this.store = store;
         this.blocks = blocks;
         this.partBytes = partBytes;
@@ -90,7 +92,7 @@ public final class StoreTxn extends StoreView {
         this.listener = listener;
         this.txn = txn;
         this.counts = new BlockCounts(txn, BlockCounts.maxKeys(store.tuning()), blocks);
-        this.rows = new KeyRows(txn, counts, store.usage().prefixes(), store.records());
+        this.rows = new KeyRows(txn, counts, store.usage().prefixes(), store.records(), history);
         this.current = store.revision();
         this.compacted = store.compacted();
     }
@@ -111,6 +113,11 @@ public final class StoreTxn extends StoreView {
     @Override
     public Tuning tuning() {
         return store.tuning();
+    }
+
+    @Override
+    Generations generations() {
+        return history.generations();
     }
 
     @Override
@@ -257,7 +264,7 @@ public final class StoreTxn extends StoreView {
     private byte @Nullable [] replaced(byte[] key) {
         long previous =
                 Objects.requireNonNull(LogRow.find(txn, current + 1, key)).previous();
-        return previous == 0 ? null : txn.getArray(Tables.HISTORY, HistoryKey.of(key, previous));
+        return previous == 0 ? null : history().get(key, previous, current + 1);
     }
 
     private void add(Event event, int recordBytes) {
@@ -316,6 +323,16 @@ public final class StoreTxn extends StoreView {
         Orphans.allowRemoval(txn, current, compacted);
     }
 
+    /**
+     * Plans the {@link Generations} until the next compaction, after one was {@linkplain #compact applied}. A store
+     * with {@link Orphans} gets none, because dropping the generation of a deletion would expose them.
+     *
+     * @param isAllowed whether all members can read a snapshot with generations
+     */
+    public void planGenerations(boolean isAllowed) {
+        history.plan(current, compacted, isAllowed && Orphans.areAbsent(txn));
+    }
+
     /** Records the term of the last applied entry. */
     public void term(long term) {
         StoreMeta.TERM.write(txn, term);
@@ -331,6 +348,7 @@ public final class StoreTxn extends StoreView {
             UnfinishedRevision.unmark(txn);
         }
         rows.markFormat();
+        history.endRevision(txn, current);
         revisions.add(isLarge ? RevisionEvents.large(current) : new RevisionEvents(current, events));
         addedBytes += requestAddedBytes + rows.takeAddedBytes();
         // After a large request, mark the batch as full, so that the batch is committed right away. Committing soon

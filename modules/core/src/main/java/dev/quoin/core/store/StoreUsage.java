@@ -74,14 +74,14 @@ public final class StoreUsage {
         long scanned;
         writer.lock();
         try {
-            scanned = store.generation();
+            scanned = store.replacements();
             view = backend.openView();
             size.beginScan();
         } finally {
             writer.unlock();
         }
         try (view) {
-            long found = StoreSize.scan(view, () -> store.generation() == scanned && isWanted.getAsBoolean());
+            long found = StoreSize.scan(view, () -> store.replacements() == scanned && isWanted.getAsBoolean());
             writer.lock();
             try {
                 if (isWanted.getAsBoolean()) {

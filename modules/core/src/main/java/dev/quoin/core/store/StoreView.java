@@ -22,6 +22,7 @@ public class StoreView implements AutoCloseable {
     private final long revision;
     private long compacted;
     private final boolean hasUnfinished;
+    private final Generations generations;
     private final KvRecord probe = new KvRecord();
     private ClientViews.@Nullable Hold hold;
     private int openScans;
@@ -30,7 +31,7 @@ public class StoreView implements AutoCloseable {
 
     /** Wraps a backend view whose last revision and compacted revision are known. */
     public StoreView(ReadView view, long revision, long compacted) {
-        this(view, revision, compacted, false);
+        this(view, revision, compacted, false, Generations.read(view));
     }
 
     /**
@@ -38,7 +39,8 @@ public class StoreView implements AutoCloseable {
      * revision is partly committed. The view hides those writes by reading {@code revision} as if it were a past
      * revision.
      */
-    StoreView(ReadView view, long revision, long compacted, boolean hasUnfinished) {
+    StoreView(ReadView view, long revision, long compacted, boolean hasUnfinished, Generations generations) {
+        this.generations = generations;
         this.hasUnfinished = hasUnfinished;
         this.view = view;
         this.revision = revision;
@@ -148,18 +150,22 @@ public class StoreView implements AutoCloseable {
         ByteBuffer head = headRow(key);
         return head != null && probe.read(head).modRevision() == modRevision
                 ? head
-                : backend().get(Tables.HISTORY, HistoryKey.of(key, modRevision));
+                : history().find(key, modRevision, modRevision);
     }
 
     /** Returns a copy of the version in the history table that is visible at a revision, or null. */
     final @Nullable ByteBuffer past(byte[] key, long atRevision) {
-        byte[] bound = HistoryKey.lowerBound(key);
-        try (Cursor rows = backend().cursor(Tables.HISTORY, bound, HistoryKey.of(key, 0))) {
-            if (!rows.seek(HistoryKey.of(key, atRevision)) || !rows.value().hasRemaining()) {
-                return null;
-            }
-            return ByteBuffer.wrap(Keys.copy(rows.value()));
-        }
+        byte[] version = history().newestAt(key, atRevision);
+        return version.length == 0 ? null : ByteBuffer.wrap(version);
+    }
+
+    Generations generations() {
+        return generations;
+    }
+
+    /** Returns the history table. A transaction's result is valid until a key is next changed. */
+    final History history() {
+        return new History(backend(), generations());
     }
 
     /** Counts the keys in a range at a validated revision. */
@@ -259,6 +265,13 @@ public class StoreView implements AutoCloseable {
 
     final Cursors cursors(boolean once) {
         return once ? backend()::sweep : backend()::cursor;
+    }
+
+    /** Returns cursors for a scan of a past revision. */
+    final Cursors cursorsAt(long atRevision, boolean once) {
+        return (table, from, to) -> table == Tables.HISTORY
+                ? history().cursor(atRevision, from, to, once)
+                : cursors(once).open(table, from, to);
     }
 
     /** Counts a scan that will call {@link #scanClosed}. */

@@ -7,7 +7,7 @@ import java.util.List;
 public final class Tables {
     /** User key → the latest version, an encoded KeyValue. */
     public static final Table HEAD = new Table(0, "head");
-    /** {@link HistoryKey} → a superseded version, or an empty value for a deletion. */
+    /** {@link HistoryKey} → a superseded version, or an empty value for a deletion. Read through {@link History}. */
     public static final Table HISTORY = new Table(1, "history", true);
     /** {@link LogRow} key (revision, user key) → the change of that key. */
     public static final Table LOG = new Table(2, "log", true);

@@ -51,11 +51,13 @@ final class UnfinishedRevision {
      */
     static void rollBack(StorageBackend backend, Tuning tuning) {
         long revision;
+        Generations generations;
         try (ReadView view = backend.openView()) {
             if (!isMarked(view)) {
                 return;
             }
             revision = StoreMeta.REVISION.read(view, Store.FIRST_REVISION) + 1;
+            generations = Generations.read(view);
         }
         LOG.atInfo().addKeyValue("revision", revision).log("rolling back a partly applied revision");
         KnownBlocks blocks = new KnownBlocks(tuning.knownBlocks());
@@ -68,7 +70,7 @@ final class UnfinishedRevision {
                     more = rows.first();
                     for (long bytes = 0; more && bytes <= tuning.partBytes(); more = rows.next()) {
                         position = Keys.after(Keys.copy(rows.key()));
-                        bytes += restore(txn, counts, LogRow.read(rows.key(), rows.value()));
+                        bytes += restore(txn, generations, counts, LogRow.read(rows.key(), rows.value()));
                     }
                 }
                 counts.flush();
@@ -82,12 +84,12 @@ final class UnfinishedRevision {
     }
 
     /** Undoes the change of one key, and returns the approximate heap size of the writes. */
-    private static long restore(WriteTxn txn, BlockCounts counts, LogRow row) {
+    private static long restore(WriteTxn txn, Generations generations, BlockCounts counts, LogRow row) {
         byte[] key = row.key();
         byte[] written = row.deletion() ? null : required(txn.getArray(Tables.HEAD, key), row);
         byte[] previous = null;
         if (row.previous() != 0) {
-            byte[] historyKey = HistoryKey.of(key, row.previous());
+            byte[] historyKey = generations.rowOf(row.revision(), HistoryKey.of(key, row.previous()));
             previous = required(txn.getArray(Tables.HISTORY, historyKey), row);
             txn.delete(Tables.HISTORY, historyKey);
             txn.put(Tables.HEAD, key, previous);
@@ -95,7 +97,7 @@ final class UnfinishedRevision {
             txn.delete(Tables.HEAD, key);
         }
         if (row.deletion()) {
-            txn.delete(Tables.HISTORY, HistoryKey.of(key, row.revision()));
+            txn.delete(Tables.HISTORY, generations.rowOf(row.revision(), HistoryKey.of(key, row.revision())));
         }
         if (written == null && previous != null) {
             counts.created(key);

@@ -167,7 +167,7 @@ final class VersionIndex {
                 return false;
             }
         }
-        try (Cursor rows = view.sweep(Tables.HISTORY, HistoryKey.lowerBound(key), null)) {
+        try (Cursor rows = History.of(view).sweep(HistoryKey.lowerBound(key), null)) {
             return rows.first() && rows.value().hasRemaining();
         }
     }
@@ -232,7 +232,9 @@ final class VersionIndex {
     private void step(ReadView view, WriteTxn txn, Table table, State next) {
         State begun = state;
         StoreMeta.INDEXED.delete(txn);
-        try (Cursor rows = view.sweep(table, position.length == 0 ? null : position, null)) {
+        byte[] from = position.length == 0 ? null : position;
+        try (Cursor rows =
+                table == Tables.HISTORY ? History.of(view).sweep(from, null) : view.sweep(table, from, null)) {
             boolean on = rows.first();
             for (int seen = 0, bytes = 0; on && seen < stepRows && bytes < stepBytes; seen++, on = rows.next()) {
                 byte[] row = Keys.copy(rows.key());

@@ -35,7 +35,7 @@ public final class VersionScan implements AutoCloseable {
     VersionScan(StoreView view, boolean skipsDeleted) {
         this.skipsDeleted = skipsDeleted;
         head = view.backend().sweep(Tables.HEAD, null, null);
-        history = view.backend().sweep(Tables.HISTORY, null, null);
+        history = view.history().sweep(null, null);
     }
 
     /** Moves to the next version. Must not be called again after it has returned false. */

@@ -41,6 +41,8 @@ import dev.quoin.api.host.Knobs;
  *     member. This removes the cache's gain, so only tests set it
  * @param costTable whether calls are counted in the cost table. This is a feature and not an optimization; the switch
  *     exists to measure its CPU time
+ * @param generationBytes the smallest size of a generation of the history. A compaction discards whole generations
+ *     instead of deleting their rows, but a read of an old revision visits each later one
  * @param stepRows the rows per step of a compaction or of building the version index. A step blocks writes for well
  *     under 1 ms, unless a compaction must keep pace with heavy writes. Like the other batch sizes below, this is a
  *     knob so that small tests cross it, and is at least 1
@@ -71,6 +73,7 @@ public record Tuning(
         int recordCacheTrimMillis,
         boolean verifyRecordCache,
         boolean costTable,
+        int generationBytes,
         int stepRows,
         int sliceKeys,
         int leaseBatch,
@@ -101,6 +104,7 @@ public record Tuning(
                 knobs.number("core.record-cache-trim-millis", 10_000),
                 knobs.number("core.verify-record-cache", 0) != 0,
                 knobs.isOn("core.cost-table"),
+                knobs.number("core.generation-bytes", 32 << 20),
                 Math.max(1, knobs.number("core.step-rows", 100)),
                 Math.max(1, knobs.number("core.slice-keys", 4096)),
                 Math.max(1, knobs.number("core.lease-batch", 5000)),

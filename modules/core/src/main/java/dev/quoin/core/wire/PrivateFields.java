@@ -19,7 +19,7 @@ import java.util.List;
  *   <li>{@code Metadata} of an exported WAL, fixed64: the member's data directory ID
  *   <li>{@code ClusterVersionSetRequest}, varint: the rules that the state machine adopts
  *   <li>{@code AlarmRequest}, varint: present if a member raised the alarm automatically
- *   <li>{@code CompactionRequest}, varint: present if all members can remove orphaned versions
+ *   <li>{@code CompactionRequest}, varint: the format level of all members, as {@code CompactionRequests} encodes it
  *   <li>{@code InternalAuthenticateRequest}, string: the session of an external user
  *   <li>{@code Member} in an addition, varint: the maximum number of learners in the cluster
  *   <li>{@code Member} in an update or a removal, string: the automatic repair that proposed the change

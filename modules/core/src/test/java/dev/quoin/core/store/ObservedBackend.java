@@ -22,6 +22,7 @@ final class ObservedBackend implements StorageBackend {
     private Runnable afterCommit = () -> {};
     private int commits;
     private long reads;
+    private boolean scramblesDiscarded;
 
     ObservedBackend() {
         MemoryBackendProvider provider = new MemoryBackendProvider();
@@ -39,6 +40,11 @@ final class ObservedBackend implements StorageBackend {
 
     void afterCommit(Runnable action) {
         afterCommit = action;
+    }
+
+    /** Lets a discard finish at once, and leave records that make any reader fail. */
+    void scrambleDiscarded(boolean scrambles) {
+        scramblesDiscarded = scrambles;
     }
 
     int commits() {
@@ -104,6 +110,20 @@ final class ObservedBackend implements StorageBackend {
             @Override
             public void delete(Table table, byte[] key) {
                 txn.delete(table, key);
+            }
+
+            @Override
+            public byte[] discard(Table table, byte[] from, byte[] to, int maxRecords) {
+                if (!scramblesDiscarded) {
+                    return txn.discard(table, from, to, maxRecords);
+                }
+                try (ReadView before = content.openView();
+                        Cursor rows = before.cursor(table, from, to)) {
+                    for (boolean on = rows.first(); on; on = rows.next()) {
+                        txn.put(table, Keys.copy(rows.key()), new byte[] {-1});
+                    }
+                }
+                return null;
             }
 
             @Override

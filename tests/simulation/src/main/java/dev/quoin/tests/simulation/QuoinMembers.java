@@ -420,6 +420,7 @@ public final class QuoinMembers implements MemberFactory {
         boolean isLarge = site.host().random("initial check").nextBoolean();
         site.host().setKnob("core.check-after-start-bytes", isLarge ? 1 : Integer.MAX_VALUE);
         checkRecordCache(site.host());
+        shrinkGenerations(site.host());
         ConsensusProvider consensus = engine.within(site.host().simulation());
         ConfigValues settings = consensus
                 .configSpec()
@@ -459,6 +460,11 @@ public final class QuoinMembers implements MemberFactory {
                 "core.record-cache-bytes",
                 List.of(0, 400, 700, 1500, 4000, 1 << 20)
                         .get(host.random("record cache").nextInt(6)));
+    }
+
+    /** Lets most processes keep their history in tiny generations. The others continue with those that they find. */
+    private static void shrinkGenerations(SimHost host) {
+        host.setKnob("core.generation-bytes", host.random("generations").nextInt(4) == 0 ? 0 : 1);
     }
 
     /**

@@ -511,6 +511,7 @@ public final class Cluster implements AutoCloseable {
         // An earlier release would reject these knobs.
         if (member.spec().program().equals(ServerProgram.quoin(setup.distribution()))) {
             knobs.add("core.verify-record-cache=1");
+            knobs.add("core.generation-bytes=1");
             if (member.host() % 2 == 0) {
                 knobs.add("core.record-cache-bytes=4000");
             }
