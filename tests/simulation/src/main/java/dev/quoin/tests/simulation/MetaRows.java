@@ -6,6 +6,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.store.History;
 import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.Tables;
 import java.util.HexFormat;
@@ -22,8 +23,8 @@ final class MetaRows {
             + "|counts_verified|ahead_of_log|peak|indexed|note/.*|\u00ff.*";
 
     /** A new row is compared unless it is listed here. */
-    private static final Pattern UNCOMPARED =
-            Pattern.compile(LOCAL + "|orphans_up_to|orphans_due|applied_checksum|applied_terms", Pattern.DOTALL);
+    private static final Pattern UNCOMPARED = Pattern.compile(
+            LOCAL + "|generations|orphans_up_to|orphans_due|applied_checksum|applied_terms", Pattern.DOTALL);
 
     private static final Pattern PREVIOUS_RELEASE = Pattern.compile(
             LOCAL + "|configuration|cluster_version|removed_members|life/.*|repair/.*|downgrade|rules|revision_bump"
@@ -52,6 +53,7 @@ final class MetaRows {
      * @param migratedEarlier the members whose data directory IDs that release has lost in a migration
      */
     static void revertToPreviousRelease(StorageBackend store, List<Long> migratedEarlier) {
+        flattenHistory(store);
         List<String> lost = migratedEarlier.stream()
                 .map(id -> "life/" + HexFormat.of().toHexDigits(id))
                 .toList();
@@ -60,6 +62,22 @@ final class MetaRows {
                 name -> !PREVIOUS_RELEASE.matcher(name).matches()
                         || lost.contains(name)
                         || (!lost.isEmpty() && name.equals("history")));
+    }
+
+    /** Moves the history out of its generations, which the previous release does not have. */
+    private static void flattenHistory(StorageBackend store) {
+        try (ReadView before = store.openView();
+                WriteTxn txn = store.begin();
+                Cursor stored = before.cursor(Tables.HISTORY, null, null);
+                Cursor flat = History.of(before).sweep(null, null)) {
+            for (boolean on = stored.first(); on; on = stored.next()) {
+                txn.delete(Tables.HISTORY, Keys.copy(stored.key()));
+            }
+            for (boolean on = flat.first(); on; on = flat.next()) {
+                txn.put(Tables.HISTORY, Keys.copy(flat.key()), Keys.copy(flat.value()));
+            }
+            txn.commit(store.appliedIndex());
+        }
     }
 
     private static void delete(StorageBackend store, Predicate<String> names) {
