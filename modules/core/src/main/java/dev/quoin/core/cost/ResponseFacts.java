@@ -1,5 +1,6 @@
 package dev.quoin.core.cost;
 
+import dev.quoin.core.wire.WireException;
 import dev.quoin.core.wire.WireReader;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
@@ -15,11 +16,18 @@ public final class ResponseFacts {
 
     private ResponseFacts() {}
 
-    /** Returns the number of keys that a deletion or a transaction has deleted. */
+    /**
+     * Returns the number of keys that a deletion or a transaction has deleted, or 0 for a piece of a response. A
+     * transaction whose deletion is overridden by a later field is read-only, and may be answered in pieces.
+     */
     public static long deletedKeys(EtcdMethods method, ByteBuffer response) {
-        return method == EtcdMethods.KV_TXN
-                ? deletedByTxn(response, response.position(), response.limit(), 0)
-                : number(response, response.position(), response.limit(), DeleteRangeResponse.DELETED_FIELD_NUMBER);
+        try {
+            return method == EtcdMethods.KV_TXN
+                    ? deletedByTxn(response, response.position(), response.limit(), 0)
+                    : number(response, response.position(), response.limit(), DeleteRangeResponse.DELETED_FIELD_NUMBER);
+        } catch (WireException e) {
+            return 0;
+        }
     }
 
     private static long deletedByTxn(ByteBuffer response, int from, int to, int depth) {
@@ -41,12 +49,16 @@ public final class ResponseFacts {
         return deleted;
     }
 
-    /** Returns the revision in the header, which is the first field of every response. */
+    /** Returns the revision in the header, which is the first field of a response, or 0 for a piece of a response. */
     public static long revision(ByteBuffer response) {
-        WireReader fields = new WireReader().reset(response);
-        return fields.next() && fields.field() == TxnResponse.HEADER_FIELD_NUMBER
-                ? number(response, fields.from(), fields.to(), ResponseHeader.REVISION_FIELD_NUMBER)
-                : 0;
+        try {
+            WireReader fields = new WireReader().reset(response);
+            return fields.next() && fields.field() == TxnResponse.HEADER_FIELD_NUMBER
+                    ? number(response, fields.from(), fields.to(), ResponseHeader.REVISION_FIELD_NUMBER)
+                    : 0;
+        } catch (WireException e) {
+            return 0;
+        }
     }
 
     public static long grantedLease(ByteBuffer response) {

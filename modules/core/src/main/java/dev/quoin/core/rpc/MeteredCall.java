@@ -83,7 +83,6 @@ final class MeteredCall extends ForwardedCall implements Expense {
         super.send(message);
     }
 
-    /** Reads the response to a write, which is always sent as one buffer. */
     private void readOutcome(ByteBuffer response) {
         if (deletes) {
             deletedKeys = ResponseFacts.deletedKeys(meter.method, response);

@@ -1,5 +1,6 @@
 package dev.quoin.server.metrics;
 
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,6 +18,15 @@ final class CpuThrottling {
      * @param root the root of the file system
      */
     static long millis(Path root) {
+        try {
+            return read(root);
+        } catch (InvalidPathException | NumberFormatException e) {
+            // The locale cannot encode the group's name, or a sandbox imitates the files. The member must still run.
+            return 0;
+        }
+    }
+
+    private static long read(Path root) {
         long total = 0;
         for (String line : ProcFiles.lines(root.resolve("proc/self/cgroup"))) {
             String[] fields = line.split(":", 3);

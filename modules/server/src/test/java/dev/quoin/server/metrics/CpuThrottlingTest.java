@@ -35,6 +35,14 @@ class CpuThrottlingTest {
     }
 
     @Test
+    void reportsNothingForAnUnreadableValue() throws IOException {
+        write("proc/self/cgroup", "0::/\n");
+        write("sys/fs/cgroup/cpu.stat", "throttled_usec unknown\n");
+
+        assertThat(CpuThrottling.millis(root)).isZero();
+    }
+
+    @Test
     void reportsNothingWithoutCgroups() {
         assertThat(CpuThrottling.millis(root)).isZero();
     }
