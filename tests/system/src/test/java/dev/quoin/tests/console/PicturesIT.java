@@ -50,7 +50,7 @@ class PicturesIT {
     /** Returns each route with a text that appears once the page has loaded. */
     private static Map<String, String> pages() {
         Map<String, String> pages = new LinkedHashMap<>();
-        pages.put("cluster", "members are reachable");
+        pages.put("cluster", "highest peaks");
         pages.put("keys", "/registry/");
         pages.put("keys/key/" + BrowserSession.encode("/registry/pods/default/web"), "kind: Pod");
         pages.put("keys/folder/" + BrowserSession.encode("/services/"), "20 keys");
