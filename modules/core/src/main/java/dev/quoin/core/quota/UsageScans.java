@@ -7,7 +7,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
-import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.VersionScan;
@@ -16,7 +16,6 @@ import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.quota.UsageRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
@@ -116,7 +115,8 @@ public final class UsageScans implements AutoCloseable {
     private void begin() {
         StoreView view = store.openView();
         closeScan = view::close;
-        VersionScan versions = new VersionScan(view);
+        VersionScan versions = new VersionScan(
+                view, KeyRange.ofPrefix(requests.getFirst().fields.getPrefix().toByteArray()));
         closeScan = () -> {
             try (view) {
                 versions.close();
@@ -147,7 +147,6 @@ public final class UsageScans implements AutoCloseable {
     private final class Scan {
         private final Call call;
         private final VersionScan versions;
-        private final byte[] prefix;
         private final PrefixSizes sizes;
         private final long begun = clock.nanoTime();
         private final Sample added;
@@ -156,7 +155,7 @@ public final class UsageScans implements AutoCloseable {
         Scan(Request request, VersionScan versions) {
             this.call = request.call;
             this.versions = versions;
-            this.prefix = request.fields.getPrefix().toByteArray();
+            byte[] prefix = request.fields.getPrefix().toByteArray();
             this.sizes = new PrefixSizes(prefix, (int) request.fields.getLimit());
             this.added = sampleAt(TimeUnit.MILLISECONDS.toNanos(request.fields.getSinceMillis()), begun);
             this.recent = sampleAt(RECENT_NANOS, begun);
@@ -192,14 +191,10 @@ public final class UsageScans implements AutoCloseable {
                 byte[] key = versions.key();
                 long size = VersionSize.at(versions);
                 bytes += size;
-                if (Keys.startsWith(key, prefix)) {
-                    long revision = versions.revision();
-                    boolean isLive = versions.supersededAt() == Long.MAX_VALUE
-                            && versions.record().hasRemaining();
-                    sizes.add(key, size, isLive, revision > added.revision, revision > recent.revision);
-                } else if (Arrays.compareUnsigned(key, prefix) > 0) {
-                    return false;
-                }
+                long revision = versions.revision();
+                boolean isLive = versions.supersededAt() == Long.MAX_VALUE
+                        && versions.record().hasRemaining();
+                sizes.add(key, size, isLive, revision > added.revision, revision > recent.revision);
             }
             return true;
         }

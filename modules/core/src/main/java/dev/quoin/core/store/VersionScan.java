@@ -32,10 +32,19 @@ public final class VersionScan implements AutoCloseable {
         this(view, true);
     }
 
+    /** Like {@link #VersionScan(StoreView)}, for the keys in a range. */
+    public VersionScan(StoreView view, KeyRange range) {
+        this(view, range, true);
+    }
+
     VersionScan(StoreView view, boolean skipsDeleted) {
+        this(view, new KeyRange(Keys.EMPTY, null, false), skipsDeleted);
+    }
+
+    private VersionScan(StoreView view, KeyRange range, boolean skipsDeleted) {
         this.skipsDeleted = skipsDeleted;
-        head = view.backend().sweep(Tables.HEAD, null, null);
-        history = view.history().sweep(null, null);
+        head = view.backend().sweep(Tables.HEAD, range.from(), range.to());
+        history = view.cursorsAt(0, true).openHistory(range);
     }
 
     /** Moves to the next version. Must not be called again after it has returned false. */
