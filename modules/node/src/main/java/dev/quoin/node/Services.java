@@ -7,7 +7,6 @@ import dev.quoin.api.transport.Pages;
 import dev.quoin.control.membership.ClusterService;
 import dev.quoin.control.membership.MemberControl;
 import dev.quoin.control.membership.PromotionService;
-import dev.quoin.core.cluster.AlarmBypass;
 import dev.quoin.core.cluster.MemberContext;
 import dev.quoin.core.concurrency.Contenders;
 import dev.quoin.core.concurrency.ElectionService;
@@ -288,13 +287,11 @@ final class Services {
 
     private void quotas() {
         pipeline.unary(EtcdMethods.QUOTAS_USAGE, (call, caller, request) -> storage.usage.measure(call, request));
-        AlarmBypass bypass = new AlarmBypass(storage.store, cluster.proposer);
-        new QuotaService(storage.quotas, storage.limits, cluster.proposer, bypass).register(pipeline);
+        new QuotaService(storage.quotas, storage.limits, cluster.proposer).register(pipeline);
         new LimitService(
                         storage.limits,
                         storage.auth.authentication,
                         cluster.proposer,
-                        bypass,
                         environment.host().clock())
                 .register(pipeline);
     }

@@ -7,7 +7,6 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.caller.Caller;
-import dev.quoin.core.cluster.AlarmBypass;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.propose.Waiter;
@@ -40,15 +39,12 @@ public final class LimitService {
     private final ClientLimits limits;
     private final Authentication authentication;
     private final Proposer proposer;
-    private final AlarmBypass bypass;
     private final Clock clock;
 
-    public LimitService(
-            ClientLimits limits, Authentication authentication, Proposer proposer, AlarmBypass bypass, Clock clock) {
+    public LimitService(ClientLimits limits, Authentication authentication, Proposer proposer, Clock clock) {
         this.limits = limits;
         this.authentication = authentication;
         this.proposer = proposer;
-        this.bypass = bypass;
         this.clock = clock;
     }
 
@@ -79,7 +75,7 @@ public final class LimitService {
                 .setKey(StoredLimits.key(rule))
                 .setValue(StoredLimits.value(rule))
                 .build();
-        bypass.propose(urgent(caller, InternalRaftRequest.PUT_FIELD_NUMBER, put), outcome -> {
+        proposer.propose(urgent(caller, InternalRaftRequest.PUT_FIELD_NUMBER, put), outcome -> {
             if (outcome.error() == null) {
                 CallResponses.send(call, rule);
             } else {

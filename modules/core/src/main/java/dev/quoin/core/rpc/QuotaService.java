@@ -5,7 +5,6 @@ import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.caller.Caller;
-import dev.quoin.core.cluster.AlarmBypass;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.quota.ClientLimits;
@@ -27,11 +26,9 @@ public final class QuotaService {
     private final PrefixQuotas quotas;
     private final ClientLimits limits;
     private final Proposer proposer;
-    private final AlarmBypass bypass;
 
-    public QuotaService(PrefixQuotas quotas, ClientLimits limits, Proposer proposer, AlarmBypass bypass) {
+    public QuotaService(PrefixQuotas quotas, ClientLimits limits, Proposer proposer) {
         this.limits = limits;
-        this.bypass = bypass;
         this.quotas = quotas;
         this.proposer = proposer;
     }
@@ -66,7 +63,7 @@ public final class QuotaService {
                 .setKey(StoredRules.key(rule.getPrefix()))
                 .setValue(StoredRules.value(rule))
                 .build();
-        bypass.propose(proposal(caller, InternalRaftRequest.PUT_FIELD_NUMBER, put), ForwardedCall.asWaiter(call));
+        propose(call, caller, InternalRaftRequest.PUT_FIELD_NUMBER, put);
     }
 
     private void remove(Call call, Caller caller, ByteBuffer request) {
@@ -74,13 +71,12 @@ public final class QuotaService {
         DeleteRangeRequest deletion = DeleteRangeRequest.newBuilder()
                 .setKey(StoredRules.key(removal.getPrefix()))
                 .build();
-        proposer.propose(
-                proposal(caller, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER, deletion),
-                ForwardedCall.asWaiter(call));
+        propose(call, caller, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER, deletion);
     }
 
-    /** Returns an urgent proposal, so that a rule does not wait behind the flood that it should stop. */
-    private static Proposal proposal(Caller caller, int operation, MessageLite request) {
-        return new Proposal(caller, operation, ByteBuffer.wrap(request.toByteArray()), Priority.URGENT);
+    /** Proposes urgently, so that a rule does not wait behind the flood that it should stop. */
+    private void propose(Call call, Caller caller, int operation, MessageLite request) {
+        Proposal proposal = new Proposal(caller, operation, ByteBuffer.wrap(request.toByteArray()), Priority.URGENT);
+        proposer.propose(proposal, ForwardedCall.asWaiter(call));
     }
 }

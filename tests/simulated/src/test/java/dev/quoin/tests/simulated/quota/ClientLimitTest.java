@@ -289,16 +289,19 @@ class ClientLimitTest {
     }
 
     @Test
-    void rulesCanBeSetDuringNoSpaceWhichStaysActive() throws Exception {
+    void ruleCanBeRemovedButNotSetDuringNoSpace() throws Exception {
+        set("rule { client: '10.1.2.3' block: true }");
+        Client blocked = new Client("10.1.2.3:80", Map.of());
         operator.call(EtcdMethods.MAINTENANCE_ALARM, "action: ACTIVATE memberID: 1 alarm: NOSPACE");
 
-        limit("block: true");
-        assertThat(operator.call(EtcdMethods.QUOTAS_SET, "prefix: '/a/' max_keys: 1"))
+        assertThat(operator.call(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.1.2.4' block: true }"))
+                .contains("database space exceeded");
+        assertThat(blocked.call(EtcdMethods.KV_RANGE, GET)).isEqualTo(BLOCKED);
+        assertThat(operator.call(EtcdMethods.QUOTAS_REMOVE_LIMIT, "client: '10.1.2.3'"))
                 .isEqualTo(OK);
         pass(Duration.ofSeconds(5));
 
-        assertThat(noisy.call(EtcdMethods.KV_RANGE, GET)).isEqualTo(BLOCKED);
-        assertThat(operator.call(EtcdMethods.KV_PUT, GET)).contains("database space exceeded");
+        assertThat(blocked.call(EtcdMethods.KV_RANGE, GET)).isEqualTo(OK);
         assertThat(AlarmResponse.parseFrom(operator.response(EtcdMethods.MAINTENANCE_ALARM, ""))
                         .getAlarmsList())
                 .hasSize(1);
