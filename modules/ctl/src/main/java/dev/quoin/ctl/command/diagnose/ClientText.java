@@ -199,7 +199,7 @@ final class ClientText {
         if (hasEnded || (!isOwnUser && !isOwnAddress)) {
             return top();
         }
-        String target = isOwnUser ? "--user=" + shellWord(user) : "--client=" + shellWord(address);
+        String target = isOwnUser ? "--client-user=" + shellWord(user) : "--client=" + shellWord(address);
         return "quoinctl quota set " + target + " " + flag;
     }
 

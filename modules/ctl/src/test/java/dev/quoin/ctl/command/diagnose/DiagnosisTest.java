@@ -177,7 +177,9 @@ class DiagnosisTest {
                         "slow-link m2",
                         "cpu-throttling m1");
         assertThat(String.join("\n", diagnose(null).lines()))
-                .contains("12:05 to 12:08 (ended 51 minutes ago)", "quoinctl quota set --user=watcher --watches=200")
+                .contains(
+                        "12:05 to 12:08 (ended 51 minutes ago)",
+                        "quoinctl quota set --client-user=watcher --watches=200")
                 .contains("quoinctl revert /prod/ --to-revision=76 --only-deleted");
         assertThat(causes(diagnose(START.plusSeconds(36 * 60))))
                 .containsExactly("many-watches watcher /cfg/", "cpu-throttling m1");
@@ -253,6 +255,6 @@ class DiagnosisTest {
 
         assertThat(String.join("\n", diagnose(null).lines()))
                 .doesNotContain("\u001b", "\u0007")
-                .contains("under /\\a/", "--user=$'a\\x1b[2J\\'b'");
+                .contains("under /\\a/", "--client-user=$'a\\x1b[2J\\'b'");
     }
 }
