@@ -136,7 +136,8 @@ public interface StorageBackend extends AutoCloseable {
 
     /**
      * Returns true if a sync would make reads cheaper, for example because cursors keep skipping deletions that are
-     * only in memory. The member then syncs early. The result SHOULD be false after that sync.
+     * only in memory, or if it would free a discarded range. The member then syncs early. The result SHOULD be false
+     * after that sync.
      *
      * <p>Blocks: no. It is cheap enough to be called several times a second.
      */

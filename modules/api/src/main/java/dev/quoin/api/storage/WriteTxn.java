@@ -36,7 +36,7 @@ public interface WriteTxn extends ReadView {
     void delete(Table table, byte[] key);
 
     /**
-     * Gives up the keys from {@code from} (inclusive) to {@code to} (exclusive). The caller never writes to this range
+     * Discards the keys from {@code from} (inclusive) to {@code to} (exclusive). The caller never writes to this range
      * again, and reads it only through views from before the commit. In this transaction and in later views, any of its
      * records may remain, until {@link StorageBackend#reclaim} removes them.
      *

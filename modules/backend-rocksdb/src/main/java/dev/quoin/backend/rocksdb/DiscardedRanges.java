@@ -27,7 +27,8 @@ import org.rocksdb.WriteOptions;
  *
  * <p>A range tombstone lets merges drop the remaining records. Reads ignore it, which the contract allows. The flushed
  * file that holds it overlaps all files up to the newest writes, which are then merged again. A range therefore gets a
- * tombstone only if much of it remains, before a manual compaction, or if a later range does not include it.
+ * tombstone only if much of it remains, if the table has blob files, before a manual compaction, or if a later range
+ * does not include it.
  */
 final class DiscardedRanges {
     /** A smaller remainder is not worth a compaction. */
@@ -37,11 +38,15 @@ final class DiscardedRanges {
     private static final double MAX_REMAINING_SHARE = 0.2;
 
     private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
+    private static final String BLOB_BYTES = "rocksdb.live-blob-file-size";
 
     private final RocksdbStore store;
     private final RocksDB db;
     private final Snapshots snapshots;
     private final Map<ColumnFamilyHandle, Committed> latest = new ConcurrentHashMap<>();
+
+    /** An earlier range of each table. Under overlapping views, the latest one may never become free of them. */
+    private final Map<ColumnFamilyHandle, Committed> awaited = new ConcurrentHashMap<>();
 
     /** All commits up to this sequence number are durable. */
     private volatile long durable;
@@ -57,7 +62,7 @@ final class DiscardedRanges {
     private static final class Committed {
         final KeyRange range;
         final long sequence;
-        volatile boolean isUnlinked;
+        volatile boolean isUnneeded;
         volatile boolean hasTombstone;
         volatile boolean isFreed;
 
@@ -117,20 +122,38 @@ final class DiscardedRanges {
         durable = sequence;
     }
 
+    /** Returns true if a range waits for a flush. */
+    boolean awaitsFlush() {
+        return latest.values().stream().anyMatch(discard -> discard.sequence > durable);
+    }
+
     /** Unlinks the files that neither a view nor the recovery from a crash can need. */
     void unlink() throws RocksDBException {
         for (Map.Entry<ColumnFamilyHandle, Committed> entry : latest.entrySet()) {
             ColumnFamilyHandle family = entry.getKey();
-            Committed discard = entry.getValue();
-            if (discard.isFreed || discard.sequence > Math.min(durable, store.horizon())) {
-                continue;
+            Committed newest = entry.getValue();
+            long passed = Math.min(durable, store.horizon());
+            Committed discard = newest.sequence <= passed ? newest : awaited.computeIfAbsent(family, _ -> newest);
+            if (discard.sequence <= passed) {
+                awaited.put(family, newest);
+                unlink(family, discard);
             }
+        }
+    }
+
+    private void unlink(ColumnFamilyHandle family, Committed discard) throws RocksDBException {
+        if (discard.isFreed) {
+            return;
+        }
+        // Only a merge records that blobs are obsolete. Those of an unlinked file could stay until a defragmentation.
+        boolean hasBlobs = db.getLongProperty(family, BLOB_BYTES) > 0;
+        if (!hasBlobs) {
             // Files leave level 0 only later, so this is repeated.
             db.deleteFilesInRanges(family, List.of(discard.range.from(), discard.range.to()), false);
-            discard.isUnlinked = true;
-            if (!discard.hasTombstone && remainingShare(family, discard.range) > MAX_REMAINING_SHARE) {
-                discard.hasTombstone = writeTombstone(family);
-            }
+        }
+        discard.isUnneeded = true;
+        if (!discard.hasTombstone && (hasBlobs || remainingShare(family, discard.range) > MAX_REMAINING_SHARE)) {
+            discard.hasTombstone = writeTombstone(family);
         }
     }
 
@@ -140,7 +163,7 @@ final class DiscardedRanges {
         if (discard == null) {
             return 0;
         }
-        long bytes = db.getLongProperty(family, FILE_BYTES) + db.getLongProperty(family, "rocksdb.live-blob-file-size");
+        long bytes = db.getLongProperty(family, FILE_BYTES) + db.getLongProperty(family, BLOB_BYTES);
         return (long) (bytes * remainingShare(family, discard.range));
     }
 
@@ -158,11 +181,11 @@ final class DiscardedRanges {
         boolean compact(ColumnFamilyHandle family, KeyRange range) throws RocksDBException;
     }
 
-    /** Compacts each unlinked range once, if much of it remains in level 0 or in files that have other records too. */
+    /** Compacts each unneeded range once, if much of it remains in level 0 or in files that have other records too. */
     void compactRemainders(Compactor compactor) throws RocksDBException {
         for (Map.Entry<ColumnFamilyHandle, Committed> entry : latest.entrySet()) {
             Committed discard = entry.getValue();
-            if (discard.isUnlinked && !discard.isFreed) {
+            if (discard.isUnneeded && !discard.isFreed) {
                 discard.isFreed = remainder(entry.getKey()) < MIN_COMPACTED_BYTES
                         || compactor.compact(entry.getKey(), discard.range);
             }

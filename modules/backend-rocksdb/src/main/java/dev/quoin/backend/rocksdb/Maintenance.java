@@ -170,7 +170,7 @@ final class Maintenance {
             diskSpace.allow(left);
             for (ColumnFamilyHandle family : families) {
                 if (!discards.writeTombstone(family)) {
-                    // This ends the write stall.
+                    // The compaction ends the write stall that has blocked the tombstone.
                     compact(family, null, null);
                     discards.writeTombstone(family);
                 }

@@ -125,6 +125,11 @@ final class RocksdbBackend implements StorageBackend {
     }
 
     @Override
+    public boolean wantsSync() {
+        return discards.awaitsFlush();
+    }
+
+    @Override
     public long skippedRecords() {
         return store.debts().total();
     }

@@ -24,11 +24,11 @@ import org.rocksdb.Slice;
  * meets cause no extra writes under load. A compaction also rewrites the live records around the range, so it must fit
  * the {@link WriteBudget}. A quiet store also compacts the tables that are mostly deleted.
  *
- * <p>This thread measures the write rate, so it also drives the {@link DeferredMerges}. It frees what the last flush
- * has left of the {@link DiscardedRanges}.
+ * <p>This thread measures the write rate, so it also drives the {@link DeferredMerges}, and frees the remainders of the
+ * {@link DiscardedRanges}.
  *
- * <p>RocksDB can instead merge adjacent tombstones into range deletions. Earlier releases ignore those, and would show
- * the deleted records again.
+ * <p>RocksDB can instead merge adjacent tombstones into range deletions. Reads ignore those, and would show the deleted
+ * records again. Only a discarded range may have one, because it is never read.
  */
 final class TombstoneCleaner {
     private static final System.Logger LOG = System.getLogger(TombstoneCleaner.class.getName());

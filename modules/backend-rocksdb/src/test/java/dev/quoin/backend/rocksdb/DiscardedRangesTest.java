@@ -9,11 +9,15 @@ import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.testkit.storage.Records;
 import dev.quoin.testkit.storage.StorageFixture;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +30,7 @@ class DiscardedRangesTest implements StorageFixture {
     Path directory;
 
     private Map<String, String> config = Map.of();
+    private int keyPadding;
 
     @Override
     public StorageBackendProvider provider() {
@@ -63,6 +68,64 @@ class DiscardedRangesTest implements StorageFixture {
     }
 
     @Test
+    void overlappingViewsDelayButDoNotStopTheUnlinking() {
+        config = Map.of("file-size", "1MiB");
+        try (StorageBackend backend = open()) {
+            fill(backend);
+            fill(backend);
+            backend.reclaim();
+            long full = backend.stats().diskBytes();
+            ReadView older = backend.openView();
+            for (int tenths = 1; tenths < 10; tenths++) {
+                ReadView newer = backend.openView();
+                discard(backend, 0, RECORDS / 10 * tenths);
+                older.close();
+                older = newer;
+                backend.sync();
+            }
+            assertThat(backend.stats().diskBytes()).isLessThan(full * 2 / 3);
+            older.close();
+        }
+    }
+
+    /** RocksDB would keep the blob files of unlinked files for as long as any file refers to an older one. */
+    @Test
+    void fileThatRefersToBlobsIsNotUnlinked() throws IOException {
+        config = Map.of("file-size", "1MiB", "blob-size", "256B", "compression", "none");
+        try (StorageBackend backend = open()) {
+            keyPadding = 200;
+            fill(backend);
+            fill(backend);
+            backend.reclaim();
+            List<Path> before = tableFiles();
+            discard(backend, 100, RECORDS);
+            backend.sync();
+            assertThat(tableFiles()).containsAll(before);
+        }
+    }
+
+    private List<Path> tableFiles() throws IOException {
+        try (Stream<Path> files = Files.list(directory())) {
+            // The small file of the applied index may be merged at any time.
+            return files.filter(file ->
+                            file.toString().endsWith(".sst") && file.toFile().length() > 100_000)
+                    .toList();
+        }
+    }
+
+    @Test
+    void asksForASyncUntilADiscardIsDurable() {
+        try (StorageBackend backend = open()) {
+            fill(backend);
+            assertThat(backend.wantsSync()).isFalse();
+            discard(backend);
+            assertThat(backend.wantsSync()).isTrue();
+            backend.sync();
+            assertThat(backend.wantsSync()).isFalse();
+        }
+    }
+
+    @Test
     @Tag("full")
     @Tag("gate")
     void quietStoreCompactsTheRemainderAfterARestart() {
@@ -81,7 +144,7 @@ class DiscardedRangesTest implements StorageFixture {
         }
     }
 
-    private static void fill(StorageBackend backend) {
+    private void fill(StorageBackend backend) {
         Random random = new Random(1);
         try (WriteTxn txn = backend.begin()) {
             for (int i = 0; i < RECORDS; i++) {
@@ -94,14 +157,18 @@ class DiscardedRangesTest implements StorageFixture {
         backend.sync();
     }
 
-    private static void discard(StorageBackend backend) {
+    private void discard(StorageBackend backend) {
+        discard(backend, 0, RECORDS - 100);
+    }
+
+    private void discard(StorageBackend backend, int from, int to) {
         try (WriteTxn txn = backend.begin()) {
-            assertThat(txn.discard(TWO, key(0), key(RECORDS - 100), 1)).isNull();
+            assertThat(txn.discard(TWO, key(from), key(to), 1)).isNull();
             txn.commit(2);
         }
     }
 
-    private static byte[] key(int number) {
-        return "k%06d".formatted(number).getBytes(US_ASCII);
+    private byte[] key(int number) {
+        return ("k%06d".formatted(number) + "p".repeat(keyPadding)).getBytes(US_ASCII);
     }
 }
