@@ -6,9 +6,10 @@ import dev.quoin.api.storage.WriteTxn;
  * Writes the rows of the history table, and decides when a new {@linkplain Generations generation} begins. Used under
  * the store's writer lock.
  *
- * <p>A read of an old revision visits each later generation, so generations must be few, and must repay that cost. Each
- * compaction request therefore plans the generations until the next one, from the history that was written since the
- * previous request. A store that writes little, rarely compacts, or keeps its history for many compactions begins none.
+ * <p>A read of an old revision visits each later generation, so generations must be few, and must be worth that cost.
+ * Each compaction request therefore plans the generations until the next one, from the history that was written since
+ * the previous request. A store that writes little, rarely compacts, or keeps its history for many compactions begins
+ * none.
  */
 final class HistoryWriter {
     /**
@@ -30,8 +31,11 @@ final class HistoryWriter {
     private long intervalBytes;
     private long generationBytes;
 
-    /** The size at which a generation ends, or 0 if none ends. */
+    /** The size at which a generation ends. */
     private long targetBytes;
+
+    /** The generations that may still begin. The last one grows if no further compaction is requested. */
+    private int planned;
 
     /** Creates a writer whose generations have at least {@code minBytes}. With 0, it begins none. */
     HistoryWriter(long minBytes) {
@@ -42,7 +46,7 @@ final class HistoryWriter {
     void reset(long revision) {
         intervalStart = revision;
         intervalBytes = 0;
-        targetBytes = 0;
+        planned = 0;
     }
 
     /** Continues with the committed layout, at the start of a batch. */
@@ -78,15 +82,17 @@ final class HistoryWriter {
         reset(revision);
         if (isAllowed && isShortLived && minBytes > 0 && bytes >= minBytes) {
             targetBytes = bytes;
+            planned = (int) Math.ceil(PER_INTERVAL);
         }
     }
 
     /** Begins a generation after a finished revision, if one is due. */
     void endRevision(WriteTxn txn, long revision) {
         int count = generations.count();
-        if (targetBytes > 0 && (count == 0 || generationBytes >= targetBytes) && count < MAX_GENERATIONS) {
+        if (planned > 0 && (count == 0 || generationBytes >= targetBytes) && count < MAX_GENERATIONS) {
             generations = generations.begin(txn, revision + 1);
             generationBytes = 0;
+            planned--;
         }
     }
 }

@@ -80,7 +80,7 @@ class GenerationsTest {
     }
 
     @Test
-    void generationsBeginOnlyIfCompactionsRepayThem() {
+    void generationsBeginOnlyIfCompactionsCanDropThem() {
         assertThat(generationsAfter(100, 0, true, 1)).isGreaterThan(1);
         assertThat(generationsAfter(100, 0, false, 1))
                 .as("a member cannot read them")
@@ -116,7 +116,7 @@ class GenerationsTest {
         member.update(8);
         member.compact(member.store.revision(), true);
         member.update(500);
-        assertThat(member.store.generations()).isEqualTo(HistoryWriter.MAX_GENERATIONS);
+        assertThat(member.store.generations()).isEqualTo(4);
     }
 
     @Test
