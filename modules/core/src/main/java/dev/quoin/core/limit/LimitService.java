@@ -1,5 +1,6 @@
 package dev.quoin.core.limit;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.api.host.Clock;
@@ -9,7 +10,6 @@ import dev.quoin.core.auth.identity.Authentication;
 import dev.quoin.core.caller.Caller;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
-import dev.quoin.core.propose.Waiter;
 import dev.quoin.core.quota.ClientAddresses;
 import dev.quoin.core.quota.ClientLimits;
 import dev.quoin.core.quota.StoredLimits;
@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LimitService {
     private static final long MAX_DURATION_MILLIS = Duration.ofDays(3650).toMillis();
+    private static final int MAX_ATTEMPTS = 5;
 
     private final ClientLimits limits;
     private final Authentication authentication;
@@ -71,15 +72,41 @@ public final class LimitService {
         }
         requireCapacity(rule, now);
         deleteExpired(caller, now);
+        put(call, caller, rule, 1);
+    }
+
+    private void put(Call call, Caller caller, LimitRule rule, int attempt) {
         PutRequest put = PutRequest.newBuilder()
                 .setKey(StoredLimits.key(rule))
                 .setValue(StoredLimits.value(rule))
                 .build();
         proposer.propose(urgent(caller, InternalRaftRequest.PUT_FIELD_NUMBER, put), outcome -> {
-            if (outcome.error() == null) {
-                CallResponses.send(call, rule);
-            } else {
+            if (outcome.error() != null) {
                 CallResponses.send(call, outcome);
+            } else if (authentication.isOn()) {
+                confirm(call, caller, rule, attempt);
+            } else {
+                CallResponses.send(call, rule);
+            }
+        });
+    }
+
+    /**
+     * Responds if the rule has survived the writes that its put has overtaken, and otherwise repeats the put. An empty
+     * transaction of normal priority waits behind those writes. Members reject later deletions of the rule by tenants.
+     */
+    private void confirm(Call call, Caller caller, LimitRule rule, int attempt) {
+        ByteString key = StoredLimits.key(rule);
+        TxnRequest.Builder barrier = TxnRequest.newBuilder();
+        barrier.addCompareBuilder().setKey(key).setVersion(0);
+        ByteBuffer request = ByteBuffer.wrap(barrier.build().toByteArray());
+        proposer.propose(Proposal.of(caller, InternalRaftRequest.TXN_FIELD_NUMBER, request), _ -> {
+            if (limits.stored().rules().stream().map(StoredLimits::key).anyMatch(key::equals)) {
+                CallResponses.send(call, rule);
+            } else if (attempt < MAX_ATTEMPTS) {
+                put(call, caller, rule, attempt + 1);
+            } else {
+                call.fail(StatusCode.ABORTED, "another client keeps deleting the limit; revoke its access to __quoin/");
             }
         });
     }
@@ -124,7 +151,12 @@ public final class LimitService {
         require(StoredLimits.targetProblem(target));
         DeleteRangeRequest deletion =
                 DeleteRangeRequest.newBuilder().setKey(StoredLimits.key(target)).build();
-        proposer.propose(urgent(caller, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER, deletion), Waiter.of(call));
+        proposer.propose(urgent(caller, InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER, deletion), outcome -> {
+            if (outcome.error() == null) {
+                limits.recentKeys().remove(deletion.getKey());
+            }
+            CallResponses.send(call, outcome);
+        });
     }
 
     private static void require(@Nullable String problem) {

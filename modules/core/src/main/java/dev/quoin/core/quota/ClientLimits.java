@@ -40,6 +40,7 @@ public final class ClientLimits implements AutoCloseable {
     private final Store store;
     private final Clock clock;
     private final Agent agent;
+    private final RecentRuleKeys recentKeys;
     private final Meters.Counter delayed;
     private final Meters.Counter rejected;
 
@@ -59,6 +60,7 @@ public final class ClientLimits implements AutoCloseable {
     public ClientLimits(Host host, Store store) {
         this.store = store;
         this.clock = host.clock();
+        this.recentKeys = new RecentRuleKeys(clock);
         this.agent = host.startAgent("client-limits", INBOX, () -> {});
         this.delayed = host.meters()
                 .counter("quoin_client_limit_delayed_total", "Requests that waited because of a client limit.");
@@ -81,7 +83,12 @@ public final class ClientLimits implements AutoCloseable {
         for (RevisionEvents revision : revisions) {
             isStale |= revision.isLarge();
             for (Event event : revision.events()) {
-                isStale |= StoredLimits.isRuleKey(event.key());
+                if (StoredLimits.isRuleKey(event.key())) {
+                    isStale = true;
+                    if (!event.deletion()) {
+                        recentKeys.add(ByteString.copyFrom(event.key()));
+                    }
+                }
             }
         }
         if (isStale) {
@@ -186,9 +193,9 @@ public final class ClientLimits implements AutoCloseable {
     }
 
     /**
-     * Reserves a request's turn under all of its rules.
+     * Charges a request to the rates of all of its rules.
      *
-     * @return the nanoseconds until that turn, or -1 if they would exceed {@code maxNanos}; nothing is then reserved
+     * @return its delay in nanoseconds, or -1 if that would exceed {@code maxNanos}; nothing is then charged
      */
     public synchronized long reserve(List<ClientLimit> limits, int reads, int writes, long maxNanos) {
         long now = clock.nanoTime();
@@ -214,6 +221,10 @@ public final class ClientLimits implements AutoCloseable {
     public void countRejected(List<ClientLimit> limits) {
         rejected.increment();
         limits.forEach(limit -> limit.rejected.increment());
+    }
+
+    public RecentRuleKeys recentKeys() {
+        return recentKeys;
     }
 
     /** Returns the stored rules, including those that have expired. */

@@ -30,12 +30,16 @@ public final class LimitKeys {
 
     /** Permits a range without a rule in force, so that a deletion of all keys usually works as in etcd. */
     public void delete(Access access, DeleteRangeRequest deletion) {
-        if (limits.isEmpty()) {
+        if (limits.isEmpty() && limits.recentKeys().isEmpty()) {
             return;
         }
         KeyRange range = KeyRange.of(
                 deletion.getKey().toByteArray(), deletion.getRangeEnd().toByteArray());
-        for (LimitRule rule : limits.stored().rules()) {
+        if (limits.recentKeys().anyIn(range)) {
+            requireAdmin(access);
+        }
+        for (LimitRule rule :
+                limits.isEmpty() ? List.<LimitRule>of() : limits.stored().rules()) {
             if (range.contains(StoredLimits.key(rule).toByteArray())) {
                 requireAdmin(access);
             }

@@ -5,6 +5,7 @@ import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
+import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.print.LimitText;
 import dev.quoin.ctl.print.Printer;
 import dev.quoin.ctl.run.Run;
@@ -13,6 +14,7 @@ import dev.quoin.protocol.quota.LimitRemoveRequest;
 import dev.quoin.protocol.quota.LimitRule;
 import dev.quoin.protocol.quota.LimitSetRequest;
 import dev.quoin.protocol.quota.LimitUsage;
+import dev.quoin.protocol.quota.QuotaListRequest;
 import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
 import java.time.Duration;
@@ -78,12 +80,39 @@ final class LimitCommands {
                 .build();
         Printer printer = run.printer();
         Endpoints.withNewEnough(run, client -> {
+            long start = System.nanoTime();
             LimitRule rule = client.call(EtcdMethods.QUOTAS_SET_LIMIT, request, LimitRule.class, run.freshLimit());
+            MemberLimits.ask(run, client, List.of(rule));
+            if (!isInForce(run, client, rule)
+                    && (duration.isZero() || System.nanoTime() - start < duration.toNanos())) {
+                throw ExitException.of(
+                        ExitCode.ERROR,
+                        "the client limit for " + LimitText.target(rule)
+                                + " was deleted or replaced at once; run the command again");
+            }
             String until = rule.getExpiresMillis() == 0 ? "" : " until " + LimitText.end(rule);
             printer.limitChanged(
-                    rule, "Quota for " + LimitText.target(rule) + " set: " + LimitText.limits(rule) + until);
-            MemberLimits.ask(run, client, List.of(rule));
+                    rule, "Client limit for " + LimitText.target(rule) + " set: " + LimitText.limits(rule) + until);
         });
+    }
+
+    private static boolean isInForce(Run run, Client client, LimitRule rule) throws RpcException {
+        QuotaListResponse list;
+        try {
+            list = client.call(
+                    EtcdMethods.QUOTAS_LIST,
+                    QuotaListRequest.getDefaultInstance(),
+                    QuotaListResponse.class,
+                    run.freshLimit());
+        } catch (RpcException e) {
+            if (!e.isUnimplemented()) {
+                throw e;
+            }
+            list = QuotaListResponse.getDefaultInstance();
+        }
+        // With several endpoints, etcd or an earlier release may respond, which cannot list the rule.
+        return !list.getEnforcesLimits()
+                || list.getLimitsList().stream().map(LimitUsage::getRule).anyMatch(rule::equals);
     }
 
     static void remove(Run run) {
@@ -97,9 +126,10 @@ final class LimitCommands {
             DeleteRangeResponse response =
                     client.call(EtcdMethods.QUOTAS_REMOVE_LIMIT, request, DeleteRangeResponse.class, run.freshLimit());
             if (response.getDeleted() == 0) {
-                throw ExitException.of(ExitCode.ERROR, "no quota for " + LimitText.target(target) + ": see quota list");
+                throw ExitException.of(
+                        ExitCode.ERROR, "no client limit for " + LimitText.target(target) + ": see quota list");
             }
-            printer.limitChanged(response, "Quota for " + LimitText.target(target) + " removed");
+            printer.limitChanged(response, "Client limit for " + LimitText.target(target) + " removed");
         });
     }
 
