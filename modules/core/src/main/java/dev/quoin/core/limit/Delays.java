@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Delays {
     /** A client that repeats a rejected request at once can do so only once in this time. */
-    static final long PENALTY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long ERROR_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Below the default request timeout of 7 s, after which a member gives up a call that it has relayed. */
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -28,12 +28,12 @@ final class Delays {
     private final ClientLimits limits;
     private final Agent agent;
     private final Clock clock;
-    private final HeapBudget budget;
+    private final WaitingMemory memory;
 
     /** A copy of a request, which counts against the budget until it is released. */
-    record Held(ByteBuffer request, HeapBudget.Reservation memory) {
+    record Held(ByteBuffer request, Runnable releaseMemory) {
         ByteBuffer release() {
-            memory.close();
+            releaseMemory.run();
             return request;
         }
     }
@@ -42,29 +42,33 @@ final class Delays {
         this.limits = limits;
         this.agent = limits.agent();
         this.clock = clock;
-        this.budget = budget;
+        this.memory = new WaitingMemory(budget);
+    }
+
+    long nanoTime() {
+        return clock.nanoTime();
     }
 
     /** Returns the time for which a call may wait. A quarter of its remaining time is left for serving it. */
-    long patienceNanos(Call call) {
+    long maxWaitNanos(Call call) {
         long deadline = call.deadlineNanos();
         return deadline == Long.MAX_VALUE
                 ? MAX_WAIT_NANOS
                 : Math.clamp((deadline - clock.nanoTime()) / 4 * 3, 0, MAX_WAIT_NANOS);
     }
 
-    /** Copies a request, or returns null if the budget has no space for it. */
+    /** Copies a request, or returns null if the rules' share of the budget has no space for it. */
     @Nullable
-    Held hold(ByteBuffer request) {
-        HeapBudget.Reservation memory = budget.newReservation();
-        if (!memory.tryReserve((long) CALL_BYTES + request.remaining())) {
+    Held hold(List<ClientLimit> rules, ByteBuffer request) {
+        Runnable release = memory.tryReserve(rules, (long) CALL_BYTES + request.remaining());
+        if (release == null) {
             return null;
         }
         return new Held(
                 ByteBuffer.allocate(request.remaining())
                         .put(request.duplicate())
                         .flip(),
-                memory);
+                release);
     }
 
     /** Runs a task on the call's event loop after a delay. */
@@ -72,16 +76,16 @@ final class Delays {
         agent.schedule(nanos, () -> call.loop().execute(task));
     }
 
-    /** Counts a rejection, and runs the task that reports it after the penalty. Called on the call's event loop. */
+    /** Counts a rejection, and runs the task that reports it after the error delay. Called on the call's event loop. */
     void reject(Call call, List<ClientLimit> rules, Runnable report) {
         limits.countRejected(rules);
-        HeapBudget.Reservation memory = budget.newReservation();
-        if (!memory.tryReserve(CALL_BYTES)) {
+        Runnable release = memory.tryReserve(rules, CALL_BYTES);
+        if (release == null) {
             report.run();
             return;
         }
-        after(Math.min(PENALTY_NANOS, patienceNanos(call)), call, () -> {
-            memory.close();
+        after(Math.min(ERROR_DELAY_NANOS, maxWaitNanos(call)), call, () -> {
+            release.run();
             report.run();
         });
     }

@@ -47,7 +47,7 @@ final class LeaseAdmission {
     }
 
     private void grantAfterPruning(Call call, ByteBuffer request, List<ClientLimit> rules, UnaryHandler next) {
-        Delays.Held held = delays.hold(request);
+        Delays.Held held = delays.hold(rules, request);
         if (held == null) {
             delays.reject(call, rules, Refusal.LEASES);
             return;
@@ -56,7 +56,7 @@ final class LeaseAdmission {
                 .mapToLong(limit -> limit.leases().nanosUntilPrune(clock.nanoTime()))
                 .max()
                 .orElse(0);
-        agent.schedule(Math.min(wait, delays.patienceNanos(call)), () -> {
+        agent.schedule(Math.min(wait, delays.maxWaitNanos(call)), () -> {
             prune(rules);
             call.loop().execute(() -> {
                 ByteBuffer copy = held.release();
@@ -71,11 +71,11 @@ final class LeaseAdmission {
         try (StoreView view = store.openView()) {
             rules.forEach(limit -> limit.leases().prune(id -> LeaseTable.exists(view, id), clock.nanoTime()));
         } catch (StorageException e) {
-            // An exception would end the member. The leases keep counting until the next grant tries again.
+            // An exception would make the member exit. The leases keep counting until the next grant tries again.
         }
     }
 
-    /** Returns false if a rule has no place for the lease. */
+    /** Returns false if the lease would exceed a rule's limit. */
     private static boolean tryGrant(Call call, ByteBuffer request, List<ClientLimit> rules, UnaryHandler next) {
         Grant grant = new Grant(call);
         for (ClientLimit limit : rules) {

@@ -15,6 +15,7 @@ import dev.quoin.core.response.RequestException;
 import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.TxnRequest;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -78,22 +79,40 @@ public final class LimitStage {
             delays.reject(call, rules, Refusal.BLOCKED);
             return;
         }
-        Cost cost = method == EtcdMethods.KV_TXN
-                ? Cost.of(TxnDecoding.received(request.duplicate(), maxTxnOps).txn())
-                : least;
+        TxnRequest txn = method == EtcdMethods.KV_TXN
+                ? TxnDecoding.received(request.duplicate(), maxTxnOps).txn()
+                : null;
+        Cost cost = txn == null ? least : Cost.of(txn);
         UnaryHandler handler = method == EtcdMethods.LEASE_GRANT ? leases.before(next, rules) : next;
-        long wait = limits.reserve(rules, cost.reads(), cost.writes(), delays.patienceNanos(call));
-        if (wait == 0) {
+        if (limits.reserve(rules, cost.reads(), cost.writes(), 0) == 0) {
             handler.handle(call, request);
+        } else {
+            boolean isRelease = txn == null ? Releases.includes(method, request) : Releases.includes(txn);
+            delay(call, request, rules, cost, isRelease, handler);
+        }
+    }
+
+    /** Delays a request above a rate, or rejects it. A rejected request does not count against the rates. */
+    private void delay(
+            Call call, ByteBuffer request, List<ClientLimit> rules, Cost cost, boolean isRelease, UnaryHandler next) {
+        Delays.Held held = delays.hold(rules, request);
+        if (held == null) {
+            if (isRelease) {
+                next.handle(call, request);
+            } else {
+                delays.reject(call, rules, Refusal.RATE);
+            }
             return;
         }
-        Delays.Held held = wait < 0 ? null : delays.hold(request);
-        if (held == null) {
+        long maxWait = delays.maxWaitNanos(call);
+        long wait = limits.reserve(rules, cost.reads(), cost.writes(), maxWait);
+        if (wait < 0 && !isRelease) {
+            held.release();
             delays.reject(call, rules, Refusal.RATE);
-        } else {
-            limits.countDelayed(rules);
-            delays.after(wait, call, () -> resume(call, held.release(), handler));
+            return;
         }
+        limits.countDelayed(rules);
+        delays.after(wait < 0 ? maxWait : wait, call, () -> resume(call, held.release(), next));
     }
 
     private void resume(Call call, ByteBuffer request, UnaryHandler next) {

@@ -1,6 +1,7 @@
 package dev.quoin.core.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
@@ -11,30 +12,38 @@ import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Resumable;
 import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.core.watch.WatchAllowance;
-import dev.quoin.core.wire.WireException;
-import dev.quoin.core.wire.WireReader;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A stream that a rule can slow down or end, even if the rule is set later. Requests reach the handler in order, each
- * after its turn. The handler's flow control bounds the number that wait.
+ * after its delay. The handler's flow control bounds the number that wait.
+ *
+ * <p>After a reconnect, etcd's Go client resumes its watches one at a time, each from a revision. If each one waited,
+ * the last would get no events for minutes, while the client's leases are renewed. A new stream therefore delays only
+ * its first watch and the watches without a revision. A client that loops on one stream slows down after
+ * {@link #RESUMPTION_NANOS} at the latest, and one that opens new streams slows down at once.
  *
  * <p>The event loop owns the handler and the waiting requests. It may close the call while the handler's thread sends,
  * because the stage Admit serializes both for every stream that depends on the cluster.
  */
 final class LimitedStream extends ForwardedCall implements CallListener, Resumable, WatchAllowance {
+    private static final long RESUMPTION_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final EtcdMethods method;
     private final Cost cost;
     private final String user;
     private final ClientLimits limits;
     private final Delays delays;
     private final Consumer<LimitedStream> onEnd;
+    private final long resumptionEnd;
 
     /** Written under the lock. Invariant: each of these rules includes {@link #watches} in its count. */
     private volatile List<ClientLimit> rules = List.of();
@@ -51,6 +60,7 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     private @Nullable ArrayDeque<Delays.Held> waiting;
 
     private boolean isHalfClosePending;
+    private boolean hasChargedWatch;
 
     /**
      * Wraps a call.
@@ -73,6 +83,7 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         this.limits = limits;
         this.delays = delays;
         this.onEnd = onEnd;
+        this.resumptionEnd = delays.nanoTime() + RESUMPTION_NANOS;
     }
 
     /** Opens the stream on a handler, or rejects it. Called on the event loop. */
@@ -131,12 +142,16 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     }
 
     @Override
-    public @Nullable String watchRefusal() {
-        if (allowsAnotherWatch()) {
+    public @Nullable String watchRefusal(WatchCreateRequest watch) {
+        if (allows(watch)) {
             return null;
         }
         limits.countRejected(rules);
         return Refusal.WATCHES.text;
+    }
+
+    private boolean allows(WatchCreateRequest watch) {
+        return allowsAnotherWatch() || Releases.watchesPredecessor(watch);
     }
 
     private boolean allowsAnotherWatch() {
@@ -154,12 +169,12 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         if (listener == null) {
             return;
         }
-        long wait = waiting == null ? reserveTurn(message) : 0;
+        long wait = waiting == null ? reserve(message) : 0;
         if (waiting == null && wait == 0) {
             listener.onMessage(message);
             return;
         }
-        Delays.Held held = delays.hold(message);
+        Delays.Held held = delays.hold(rules, message);
         if (held == null) {
             reject(Refusal.RATE);
         } else if (waiting != null) {
@@ -171,30 +186,44 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         }
     }
 
-    /** Returns the nanoseconds until a request's turn, or -1 if it has none yet. */
-    private long reserveTurn(ByteBuffer message) {
+    /** Charges a request to the rates, and returns its delay in nanoseconds, or -1 if it must try again later. */
+    private long reserve(ByteBuffer message) {
         List<ClientLimit> now = rules;
-        boolean isWatch = method == EtcdMethods.WATCH;
-        if (now.isEmpty() || cost.equals(Cost.NONE) || isWatch && !createsWatch(message)) {
+        if (now.isEmpty() || cost.equals(Cost.NONE)) {
             return 0;
         }
-        long wait = limits.reserve(now, cost.reads(), cost.writes(), delays.patienceNanos(this));
-        // The hub will refuse this watch, unless another one ends meanwhile.
-        return wait >= 0 && isWatch && !allowsAnotherWatch() ? Math.max(wait, Delays.PENALTY_NANOS) : wait;
+        if (method != EtcdMethods.WATCH) {
+            return limits.reserve(now, cost.reads(), cost.writes(), delays.maxWaitNanos(this));
+        }
+        WatchCreateRequest watch = createRequest(message);
+        return watch == null ? 0 : reserveWatch(now, watch);
     }
 
-    private static boolean createsWatch(ByteBuffer message) {
+    private long reserveWatch(List<ClientLimit> now, WatchCreateRequest watch) {
+        boolean mayBeResumed = watch.getStartRevision() > 0 && delays.nanoTime() - resumptionEnd < 0;
+        if (mayBeResumed && hasChargedWatch) {
+            return 0;
+        }
+        hasChargedWatch = true;
+        long maxWait = delays.maxWaitNanos(this);
+        long wait = limits.reserve(now, cost.reads(), cost.writes(), maxWait);
+        if (wait < 0 && mayBeResumed) {
+            wait = maxWait;
+        }
+        if (wait >= 0 && !allows(watch)) {
+            // The hub will refuse this watch, unless another one ends meanwhile.
+            wait = Math.max(wait, Delays.ERROR_DELAY_NANOS);
+        }
+        return wait;
+    }
+
+    private static @Nullable WatchCreateRequest createRequest(ByteBuffer message) {
         try {
-            WireReader in = new WireReader().reset(message.duplicate());
-            while (in.next()) {
-                if (in.field() == WatchRequest.CREATE_REQUEST_FIELD_NUMBER) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (WireException e) {
+            WatchRequest request = WatchRequest.parseFrom(message.duplicate());
+            return request.hasCreateRequest() ? request.getCreateRequest() : null;
+        } catch (InvalidProtocolBufferException e) {
             // The handler rejects the request.
-            return false;
+            return null;
         }
     }
 
@@ -203,14 +232,14 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         if (nanos > 0) {
             delays.after(nanos, this, () -> resume(true));
         } else if (method == EtcdMethods.WATCH) {
-            delays.after(Delays.PENALTY_NANOS, this, () -> resume(false));
+            delays.after(Delays.ERROR_DELAY_NANOS, this, () -> resume(false));
         } else {
             reject(Refusal.RATE);
         }
     }
 
-    /** Passes on the waiting requests, up to the first one whose turn has not come. */
-    private void resume(boolean firstHasTurn) {
+    /** Passes on the waiting requests, up to the first one that must wait longer. */
+    private void resume(boolean isFirstDue) {
         ArrayDeque<Delays.Held> queue = waiting;
         CallListener listener = handler;
         if (queue == null || listener == null || hasEnded) {
@@ -218,8 +247,8 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
             return;
         }
         try {
-            for (boolean hasTurn = firstHasTurn; !queue.isEmpty(); hasTurn = false) {
-                long wait = hasTurn ? 0 : reserveTurn(queue.getFirst().request());
+            for (boolean isDue = isFirstDue; !queue.isEmpty(); isDue = false) {
+                long wait = isDue ? 0 : reserve(queue.getFirst().request());
                 if (wait != 0) {
                     await(wait);
                     return;
@@ -244,7 +273,7 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         }
     }
 
-    /** Ends the stream after the penalty. Meanwhile, the handler gets no requests. */
+    /** Ends the stream after the error delay. Meanwhile, the handler gets no requests. */
     private void reject(Refusal refusal) {
         CallListener listener = handler;
         handler = null;

@@ -12,7 +12,7 @@ import java.util.function.LongPredicate;
  */
 public final class GrantedLeases {
     /** Keeps the lookups of one rule to a few percent of a core. */
-    private static final long REST_NANOS_PER_LEASE = 100_000;
+    private static final long PAUSE_NANOS_PER_LEASE = 100_000;
 
     @GuardedBy("this")
     private final Set<Long> ids = new HashSet<>();
@@ -24,11 +24,11 @@ public final class GrantedLeases {
     private long prunedAt;
 
     @GuardedBy("this")
-    private long restNanos;
+    private long pauseNanos;
 
     GrantedLeases() {}
 
-    /** Reserves a place for a grant, unless there are {@code max} leases. Call {@link #settle} afterwards. */
+    /** Counts a grant in flight, unless there are {@code max} leases. Call {@link #settle} afterwards. */
     public synchronized boolean reserve(long max) {
         boolean fits = ids.size() + inFlight < max;
         inFlight += fits ? 1 : 0;
@@ -45,7 +45,7 @@ public final class GrantedLeases {
 
     /** Returns the time until {@link #prune} has an effect again. */
     public synchronized long nanosUntilPrune(long now) {
-        return restNanos == 0 ? 0 : Math.max(0, restNanos - (now - prunedAt));
+        return pauseNanos == 0 ? 0 : Math.max(0, pauseNanos - (now - prunedAt));
     }
 
     /** Forgets the leases that have ended, unless it has done so recently. The lookups run outside the lock. */
@@ -61,7 +61,7 @@ public final class GrantedLeases {
             return List.of();
         }
         prunedAt = now;
-        restNanos = ids.size() * REST_NANOS_PER_LEASE;
+        pauseNanos = ids.size() * PAUSE_NANOS_PER_LEASE;
         return List.copyOf(ids);
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Measures the bytes under prefixes, for {@code quoinctl du}. Scans run one at a time, bypass the backend's cache, and
- * rest for as long as they have worked, so that they take at most half a core. The agent owns all state.
+ * pause for as long as they have worked, so that they take at most half a core. The agent owns all state.
  */
 public final class UsageScans implements AutoCloseable {
     private static final int INBOX = 16;

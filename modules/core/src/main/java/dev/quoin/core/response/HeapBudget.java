@@ -60,6 +60,11 @@ public final class HeapBudget {
         }
     }
 
+    /** Returns the size of the budget in bytes. */
+    public long max() {
+        return counter.max();
+    }
+
     /** Returns an empty reservation for one response. */
     public Reservation newReservation() {
         return new Reservation();

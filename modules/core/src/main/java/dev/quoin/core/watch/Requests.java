@@ -98,7 +98,7 @@ final class Requests {
         if (stream.watchers.size() >= limits.maxWatchesPerStream() || watchers.count() >= limits.maxWatches()) {
             return EtcdError.REQUEST_TOO_MANY_REQUESTS.text();
         }
-        String limited = stream.call() instanceof WatchAllowance allowance ? allowance.watchRefusal() : null;
+        String limited = stream.call() instanceof WatchAllowance allowance ? allowance.watchRefusal(request) : null;
         return limited != null ? limited : memory.refusal(Watchers.heapBytes(range));
     }
 

@@ -1,12 +1,13 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.protocol.rpc.WatchCreateRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Implemented by the call of a watch stream whose watches count against a limit. Called by the hub. Must not block. */
 public interface WatchAllowance {
     /** Returns the reason for canceling a new watch, or null if it is permitted. */
     @Nullable
-    String watchRefusal();
+    String watchRefusal(WatchCreateRequest watch);
 
     /** Reports the number of the stream's watches after each change. */
     void setWatches(int count);

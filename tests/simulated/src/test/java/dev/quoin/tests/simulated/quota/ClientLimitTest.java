@@ -2,12 +2,7 @@ package dev.quoin.tests.simulated.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
-import com.google.protobuf.TextFormat;
-import dev.quoin.api.transport.ApiMethod;
-import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.quota.StoredLimits;
@@ -15,16 +10,12 @@ import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.rpc.AlarmResponse;
-import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,8 +34,8 @@ class ClientLimitTest {
             "v1 reads-per-second=0 writes-per-second=0 watches=0 leases=0 block=true expires=0";
 
     private final NodeFixture fixture = new NodeFixture();
-    private final Client noisy = new Client("10.0.0.7:4000", Map.of());
-    private Client operator = new Client("10.0.0.70:4000", Map.of());
+    private final ApiCaller noisy = new ApiCaller(fixture, "10.0.0.7:4000", Map.of());
+    private ApiCaller operator = new ApiCaller(fixture, "10.0.0.70:4000", Map.of());
 
     @AfterEach
     void stop() {
@@ -270,7 +261,7 @@ class ClientLimitTest {
     void tenantWithAllKeysCannotChangeRules() throws Exception {
         enableAuthentication();
         set("rule { user: 'tenant' max_watches: 1 }");
-        Client tenant = noisy.logIn("tenant");
+        ApiCaller tenant = noisy.logIn("tenant");
         String put = "key: '__quoin/limit/user/root' value: '" + BLOCK_VALUE + "'";
         String deletion = "key: '_' range_end: 'a'";
 
@@ -289,9 +280,22 @@ class ClientLimitTest {
     }
 
     @Test
+    void blockSurvivesTheTenantsDeletionsInFlight() throws Exception {
+        enableAuthentication();
+        ApiCaller tenant = noisy.logIn("tenant");
+        RecordedCall set = operator.begin(EtcdMethods.QUOTAS_SET_LIMIT, "rule { user: 'tenant' block: true }");
+        List<RecordedCall> deletions = tenant.begin(50, EtcdMethods.KV_DELETE_RANGE, "key: '_' range_end: 'a'");
+        fixture.run("all calls end", () -> set.isEnded() && deletions.stream().allMatch(RecordedCall::isEnded));
+
+        assertThat(deletions).anyMatch(RecordedCall::isOk);
+        assertThat(set.text()).isEqualTo(OK);
+        assertThat(tenant.call(EtcdMethods.KV_RANGE, GET)).isEqualTo(BLOCKED);
+    }
+
+    @Test
     void ruleCanBeRemovedButNotSetDuringNoSpace() throws Exception {
         set("rule { client: '10.1.2.3' block: true }");
-        Client blocked = new Client("10.1.2.3:80", Map.of());
+        ApiCaller blocked = new ApiCaller(fixture, "10.1.2.3:80", Map.of());
         operator.call(EtcdMethods.MAINTENANCE_ALARM, "action: ACTIVATE memberID: 1 alarm: NOSPACE");
 
         assertThat(operator.call(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.1.2.4' block: true }"))
@@ -312,7 +316,8 @@ class ClientLimitTest {
     void addressMatchesInAnySpelling(String typed, String remote) {
         set("rule { client: '" + typed + "' block: true }");
 
-        assertThat(new Client(remote, Map.of()).call(EtcdMethods.KV_RANGE, GET)).isEqualTo(BLOCKED);
+        assertThat(new ApiCaller(fixture, remote, Map.of()).call(EtcdMethods.KV_RANGE, GET))
+                .isEqualTo(BLOCKED);
     }
 
     @ParameterizedTest
@@ -411,69 +416,5 @@ class ClientLimitTest {
 
     private void pass(Duration time) {
         fixture.host.simulation().runFor(time);
-    }
-
-    /** A client with an address and a token. Its requests are in the text format of protobuf. */
-    private final class Client {
-        private final String address;
-        private final Map<String, String> headers;
-
-        Client(String address, Map<String, String> headers) {
-            this.address = address;
-            this.headers = headers;
-        }
-
-        Client logIn(String user) throws InvalidProtocolBufferException {
-            ByteString response = response(EtcdMethods.AUTHENTICATE, "name: '" + user + "' password: 'secret'");
-            return new Client(
-                    address,
-                    Map.of("token", AuthenticateResponse.parseFrom(response).getToken()));
-        }
-
-        RecordedCall begin(EtcdMethods method, String request, UnaryOperator<Call> wrap) {
-            Message.Builder parsed = method.request().newBuilderForType();
-            try {
-                TextFormat.merge(request, parsed);
-            } catch (TextFormat.ParseException e) {
-                throw new AssertionError(e);
-            }
-            ByteBuffer message = ByteBuffer.wrap(parsed.build().toByteArray());
-            RecordedCall call = new RecordedCall(method.path(), fixture::onLoop, headers).from(address);
-            switch (Objects.requireNonNull(fixture.node.api().method(method.path()))) {
-                case ApiMethod.Unary unary ->
-                    fixture.onLoop(() -> unary.handler().handle(wrap.apply(call), message));
-                case ApiMethod.Streaming streaming ->
-                    fixture.onLoop(() -> {
-                        call.opened(streaming.handler().open(call));
-                        call.listener().onMessage(message);
-                    });
-            }
-            return call;
-        }
-
-        RecordedCall begin(EtcdMethods method, String request) {
-            return begin(method, request, call -> call);
-        }
-
-        List<RecordedCall> begin(int count, EtcdMethods method, String request) {
-            return IntStream.range(0, count)
-                    .mapToObj(_ -> begin(method, request))
-                    .toList();
-        }
-
-        /** Returns the call's error, which is empty after a success. */
-        String call(EtcdMethods method, String request) {
-            return ended(method, request).text();
-        }
-
-        ByteString response(EtcdMethods method, String request) {
-            return ended(method, request).response();
-        }
-
-        private RecordedCall ended(EtcdMethods method, String request) {
-            RecordedCall call = begin(method, request);
-            fixture.run(method + " ends", call::isEnded);
-            return call;
-        }
     }
 }

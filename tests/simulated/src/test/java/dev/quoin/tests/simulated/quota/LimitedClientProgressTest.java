@@ -1,0 +1,137 @@
+package dev.quoin.tests.simulated.quota;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.WatchResponse;
+import dev.quoin.tests.simulated.fixture.NodeFixture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a limited client slows down without losing its watches or blocking others, in virtual time. */
+class LimitedClientProgressTest {
+    private static final String OK = "";
+    private static final String KEY = "key: 'k'";
+    private static final String WATCH = "create_request { key: 'k' }";
+    private static final String RESUME = "create_request { key: 'k' start_revision: 1 }";
+
+    private final NodeFixture fixture = new NodeFixture();
+    private final ApiCaller limited = new ApiCaller(fixture, "10.0.0.7:4000", Map.of());
+    private final ApiCaller other = new ApiCaller(fixture, "10.0.0.8:4000", Map.of());
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max_watches: 5", "max_reads_per_second: 2"})
+    void resumesWatchesPromptlyAndSlowsDownLoops(String limits) {
+        limit(limits);
+        RecordedCall stream = limited.begin(EtcdMethods.WATCH, RESUME);
+        fixture.run("the first response", () -> !stream.messages().isEmpty());
+
+        assertThat(createWatches(stream, 100, RESUME)).isLessThan(Duration.ofSeconds(5));
+        assertThat(createWatches(stream, 20, WATCH)).isGreaterThan(Duration.ofSeconds(8));
+        pass(Duration.ofSeconds(30));
+        assertThat(createWatches(stream, 20, RESUME)).isGreaterThan(Duration.ofSeconds(8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            LOCK_UNLOCK     | key: 'l/1'
+            ELECTION_RESIGN | leader { name: 'l' key: 'l/1' rev: 2 lease: 1 }
+            LEASE_REVOKE    | ID: 1
+            KV_DELETE_RANGE | key: 'l/1'
+            KV_TXN          | success { request_delete_range { key: 'l/1' } } failure { request_range { key: 'l/1' } }
+            """)
+    void releasesALockAboveTheRate(EtcdMethods method, String request) throws Exception {
+        limited.response(EtcdMethods.LEASE_GRANT, "ID: 1 TTL: 600");
+        limited.response(EtcdMethods.LOCK_LOCK, "name: 'l' lease: 1");
+        limit("max_writes_per_second: 1");
+        limited.begin(20, EtcdMethods.KV_PUT, KEY);
+
+        assertThat(limited.call(method, request)).isEqualTo(OK);
+        assertThat(RangeResponse.parseFrom(other.response(EtcdMethods.KV_RANGE, "key: 'l/1'"))
+                        .getCount())
+                .isZero();
+    }
+
+    @Test
+    void candidateCanWaitForItsPredecessorAboveTheLimits() throws Exception {
+        limit("max_watches: 1 max_reads_per_second: 1");
+        RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
+        limited.begin(20, EtcdMethods.KV_RANGE, KEY);
+
+        assertThat(
+                        limited.call(
+                                EtcdMethods.KV_RANGE,
+                                "key: 'e/' range_end: 'e0' limit: 1 sort_target: CREATE sort_order: DESCEND max_create_revision: 1"))
+                .isEqualTo(OK);
+        createWatches(stream, 1, "create_request { key: 'e/694d7a1b2c3d4e05' start_revision: 1 }");
+        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCanceled())
+                .isFalse();
+    }
+
+    @Test
+    void sequentialClientSlowsDownAfterALargeTransaction() {
+        limit("max_writes_per_second: 5");
+        String puts = String.join(
+                " ",
+                IntStream.range(0, 128)
+                        .mapToObj(i -> "success { request_put { key: 'k" + i + "' } }")
+                        .toList());
+
+        assertThat(List.of(
+                        limited.call(EtcdMethods.KV_TXN, puts),
+                        limited.call(EtcdMethods.KV_TXN, puts),
+                        limited.call(EtcdMethods.KV_PUT, KEY)))
+                .containsOnly(OK);
+    }
+
+    @Test
+    void floodLeavesSpaceForTheWaitingCallsOfOtherClients() {
+        limit("max_reads_per_second: 1");
+        other.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.8' max_writes_per_second: 1000 }");
+        other.begin(1200, EtcdMethods.KV_PUT, KEY);
+        // Decreasing sizes fill every gap in the budget.
+        for (int bytes = 1 << 20; bytes > 0; bytes /= 2) {
+            other.begin(bytes == 1 << 20 ? 60 : 4, EtcdMethods.KV_PUT, KEY + " value: '" + "v".repeat(bytes) + "'");
+        }
+        RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
+        IntStream.range(0, 3).forEach(_ -> limited.send(stream, WATCH));
+        fixture.run(
+                "the watches respond",
+                () -> stream.isEnded() || stream.messages().size() == 4);
+
+        assertThat(stream.isEnded()).isFalse();
+    }
+
+    /** Creates watches one at a time, as etcd's Go client does, and returns the virtual time that this took. */
+    private Duration createWatches(RecordedCall stream, int count, String request) {
+        long start = fixture.host.clock().nanoTime();
+        for (int i = 0; i < count; i++) {
+            int responses = stream.messages().size();
+            limited.send(stream, request);
+            fixture.run("the watch responds", () -> stream.messages().size() > responses);
+        }
+        return Duration.ofNanos(fixture.host.clock().nanoTime() - start);
+    }
+
+    private void limit(String limits) {
+        other.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.7' " + limits + " }");
+    }
+
+    private void pass(Duration time) {
+        fixture.host.simulation().runFor(time);
+    }
+}
