@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the open streams of all transports, and refuses a stream if the heap has no space for it. Thread-safe. */
 final class OpenStreams {
-    /** The estimated heap size of a stream in the transport and in the core, in bytes. */
-    private static final int STREAM_BYTES = 896;
+    /** The estimated heap size of a stream in the transport and in the core, with the wrappers of all stages. */
+    private static final int STREAM_BYTES = 1056;
     /** A handler keeps a key as the start of a range, as its end, and as its position. */
     private static final long REQUEST_COPIES = 3;
 
