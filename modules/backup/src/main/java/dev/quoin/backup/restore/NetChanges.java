@@ -4,6 +4,7 @@ import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
+import dev.quoin.core.auth.rules.Rules;
 import dev.quoin.core.store.Tables;
 import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.record.KeyChange;
@@ -20,15 +21,23 @@ public final class NetChanges implements ChangeFeed.Sink {
 
     private final StorageBackend backend;
     private final String user;
+    private final boolean mayBeExternal;
     private long unsyncedBytes;
 
-    public NetChanges(StorageBackend backend, String user) {
+    /** Creates a sink. If the user may be external, a change under an account that such users share is an error. */
+    public NetChanges(StorageBackend backend, String user, boolean mayBeExternal) {
+        this.mayBeExternal = mayBeExternal;
         this.backend = backend;
         this.user = user;
     }
 
     @Override
     public void accept(KeyChange change) throws IOException {
+        if (mayBeExternal && change.getUser().startsWith(Rules.ROLE_ACCOUNT_PREFIX)) {
+            throw new IOException("cannot tell whether " + user + " made the change at revision "
+                    + change.getEvent().getKv().getModRevision() + ": its account " + change.getUser()
+                    + " is shared by all external users with the same roles");
+        }
         byte[] key = change.getEvent().getKv().getKey().toByteArray();
         byte[] stored;
         try (ReadView view = backend.openView()) {

@@ -145,6 +145,63 @@ class KeyHistoryIT {
         }
     }
 
+    @Test
+    void refusesToUndoChangesThatItCannotKnow() {
+        try (Node node = spec.flag("--backup-interval", "1h").start();
+                ApiClient api = new ApiClient(node.ports())) {
+            Eventually.until(
+                    "the first base", () -> BackupArchive.metric(spec, "quoin_backup_base_timestamp_seconds") > 0);
+            addUsers(api);
+            put(logIn(api, "bob"), "/app/key", "bad");
+
+            assertThat(ctl(
+                                    node,
+                                    "root",
+                                    "revert",
+                                    "/app/",
+                                    "--changed-by=bob",
+                                    "--to-revision=1",
+                                    "--yes",
+                                    "--command-timeout=5s")
+                            .toString())
+                    .startsWith("exit code 1")
+                    .contains("lacks the changes up to revision 2");
+        }
+    }
+
+    @Test
+    void refusesSharedAccountsAndFuturePointsAndKeepsClientLimits() {
+        try (Node node = spec.start();
+                ApiClient api = new ApiClient(node.ports())) {
+            BackupArchive.awaitCurrent(spec);
+            addUsers(api);
+            ApiClient root = logIn(api, "root");
+            call(root, EtcdMethods.AUTH_USER_ADD, "name: 'quoin-roles-1' password: 'secret' options {}");
+            call(root, EtcdMethods.AUTH_USER_GRANT_ROLE, "user: 'quoin-roles-1' role: 'bob'");
+            put(logIn(api, "quoin-roles-1"), "/app/key", "v");
+            call(root, EtcdMethods.QUOTAS_SET_LIMIT, "rule { user: 'bob' block: true }");
+
+            assertThat(undo(node, "ldap:bob", 1)).startsWith("exit code 1").contains("cannot tell whether ldap:bob");
+            assertThat(undo(node, "quoin-roles-1", 1))
+                    .doesNotStartWith("exit code 0")
+                    .contains("needs a single user");
+            assertThat(undo(node, "ann", 99)).startsWith("exit code 1").contains("is in the future");
+            assertThat(undo(node, "ann", 1)).startsWith("exit code 0").contains("has changed no key");
+            assertThat(ctl(node, "root", "history", "/app/key").toString())
+                    .contains("an external user of", "is shared by");
+            assertThat(ctl(node, "root", "revert", "", "--to-revision=1", "--yes")
+                            .expectSuccess()
+                            .text())
+                    .contains("- /app/key")
+                    .doesNotContain("__quoin/limit/");
+        }
+    }
+
+    private String undo(Node node, String user, long revision) {
+        return ctl(node, "root", "revert", "/app/", "--changed-by=" + user, "--to-revision=" + revision, "--yes")
+                .toString();
+    }
+
     private CommandResult ctl(Node node, String user, String... words) {
         Stream<String> flags = Stream.of(
                 "--user=" + user + ":secret", "--endpoints=" + node.ports().clientEndpoint());

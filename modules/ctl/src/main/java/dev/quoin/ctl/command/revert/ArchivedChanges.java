@@ -17,8 +17,12 @@ final class ArchivedChanges implements AutoCloseable {
     /** The flag that names a user. The global flag {@code --user} is the operator's own login. */
     static final String USER = "changed-by";
 
+    /** Makes the tool fail unless the backup reaches a revision. */
+    static final String WAIT_FLAG = "--wait-for-revision=";
+
     private final Run run;
     private final ArchiveTool tool;
+    private final boolean awaitsBackup;
 
     /** Starts the replay, if the caller has the root role or authentication is disabled. */
     ArchivedChanges(Run run, Client client, List<String> flags) throws IOException, RpcException {
@@ -29,6 +33,7 @@ final class ArchivedChanges implements AutoCloseable {
                 AuthRoleListResponse.class,
                 run.freshLimit());
         this.run = run;
+        this.awaitsBackup = flags.stream().anyMatch(flag -> flag.startsWith(WAIT_FLAG));
         this.tool = new ArchiveTool(run, client, "history", flags);
     }
 
@@ -52,7 +57,7 @@ final class ArchivedChanges implements AutoCloseable {
     }
 
     private void warnIfBehind(long revision) {
-        if (revision < tool.clusterRevision()) {
+        if (revision < tool.clusterRevision() && !awaitsBackup) {
             run.err()
                     .println("Warning: the backup ends at revision " + revision + ", so the changes from there to"
                             + " revision " + tool.clusterRevision() + " are missing");

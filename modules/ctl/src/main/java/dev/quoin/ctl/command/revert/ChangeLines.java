@@ -72,6 +72,9 @@ final class ChangeLines {
     }
 
     private static String author(KeyChange change) {
+        if (RoleAccounts.isShared(change.getUser())) {
+            return "an external user of " + Shown.quoted(change.getUser());
+        }
         if (!change.getUser().isEmpty()) {
             return "user " + Shown.quoted(change.getUser());
         }

@@ -54,11 +54,17 @@ public final class HistoryCommand {
             flags.add("--prefix");
         }
         ChangeLines lines = printer.isForPeople() ? new ChangeLines(run.out()) : null;
+        String user = Raw.text(run.flags().text(ArchivedChanges.USER));
+        boolean mayBeExternal = RoleAccounts.mayInclude(run, client, user);
+        boolean showsSharedAccount = false;
+        boolean mayOmitChanges = false;
         try (ArchivedChanges changes = new ArchivedChanges(run, client, flags)) {
             for (KeyChange change = changes.next(); change != null; change = changes.next()) {
+                mayOmitChanges |= mayBeExternal && RoleAccounts.isShared(change.getUser());
                 if (!isSelected(run, change)) {
                     continue;
                 }
+                showsSharedAccount |= RoleAccounts.isShared(change.getUser());
                 if (lines == null) {
                     printer.message(change);
                 } else {
@@ -66,7 +72,14 @@ public final class HistoryCommand {
                 }
             }
         }
-        if (lines != null && !lines.finish()) {
+        boolean isEmpty = lines != null && !lines.finish();
+        if (mayOmitChanges) {
+            throw new IOException("cannot tell which changes " + user + " has made: " + RoleAccounts.NOTE);
+        }
+        if (showsSharedAccount) {
+            run.err().println("Note: " + RoleAccounts.NOTE);
+        }
+        if (isEmpty) {
             String hint = run.flags().on("prefix") ? "" : "; for the keys under a prefix, add --prefix";
             run.out().println("no changes in this time; to look further back, raise --since" + hint);
         }

@@ -9,6 +9,7 @@ import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.command.kv.KeyRange;
 import dev.quoin.ctl.command.view.Pages;
+import dev.quoin.ctl.print.Shown;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Prompt;
 import dev.quoin.ctl.run.Run;
@@ -17,6 +18,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +26,10 @@ import java.util.List;
 public final class RevertCommand {
     private static final String TIME = "to-time";
     private static final String REVISION = "to-revision";
+    private static final String TIMEOUT = "command-timeout";
+
+    /** The time for which the backup may lag behind the start of the command. */
+    private static final Duration BACKUP_WAIT = Duration.ofSeconds(30);
 
     /** Values can have 1.5 MiB each, so pages are small. */
     private static final long PAGE = 128;
@@ -76,6 +82,10 @@ public final class RevertCommand {
                 && run.flags().text(ArchivedChanges.USER).isEmpty()) {
             throw ExitException.badArguments("--" + ArchivedChanges.USER + " needs a user name");
         }
+        if (RoleAccounts.isShared(run.flags().text(ArchivedChanges.USER))) {
+            throw ExitException.badArguments(
+                    "--" + ArchivedChanges.USER + " needs a single user: " + RoleAccounts.NOTE);
+        }
         run.with(ExitCode.ERROR, client -> {
             try {
                 new RevertCommand(run, client).revert();
@@ -108,12 +118,7 @@ public final class RevertCommand {
     private void compare(RevertPlan plan) throws RpcException, IOException {
         Pages current = new Pages(run, client, range, 0, false, PAGE);
         if (run.flags().isGiven(ArchivedChanges.USER)) {
-            List<String> flags = new ArrayList<>(start("since", "since-revision"));
-            flags.addAll(ArchiveTool.forward(run, ArchivedChanges.USER, "net-changes-of"));
-            flags.add("--prefix");
-            try (ArchivedChanges changes = new ArchivedChanges(run, client, flags)) {
-                plan.undo(changes, current::next);
-            }
+            undo(plan, current);
             return;
         }
         long revision = run.flags().number(REVISION);
@@ -124,6 +129,29 @@ public final class RevertCommand {
         }
         try (ArchiveTool tool = new ArchiveTool(run, client, "get", start(TIME, REVISION))) {
             plan.compare(new ArchivedKeys(tool)::next, current::next);
+        }
+    }
+
+    private void undo(RevertPlan plan, Pages current) throws RpcException, IOException {
+        List<String> flags = new ArrayList<>(start("since", "since-revision"));
+        flags.addAll(ArchiveTool.forward(run, ArchivedChanges.USER, "net-changes-of"));
+        flags.add("--prefix");
+        String user = Raw.text(run.flags().text(ArchivedChanges.USER));
+        if (RoleAccounts.mayInclude(run, client, user)) {
+            flags.add("--external-user");
+        }
+        // A named timeline may have ended, or belong to another history.
+        if (!ArchiveTool.namesTimeline(run)) {
+            Duration wait = run.flags().isGiven(TIMEOUT) ? run.flags().duration(TIMEOUT) : BACKUP_WAIT;
+            flags.add(ArchivedChanges.WAIT_FLAG + read(0).getHeader().getRevision());
+            flags.add("--wait-millis=" + wait.toMillis());
+        }
+        try (ArchivedChanges changes = new ArchivedChanges(run, client, flags)) {
+            if (!plan.undo(changes, current::next)) {
+                output.messages()
+                        .println("user " + Shown.quoted(user)
+                                + " has changed no key under this prefix since that point");
+            }
         }
     }
 
@@ -147,13 +175,13 @@ public final class RevertCommand {
         }
     }
 
-    private void read(long revision) throws RpcException {
+    private RangeResponse read(long revision) throws RpcException {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(range.key())
                 .setRevision(revision)
                 .setCountOnly(true)
                 .build();
-        client.call(EtcdMethods.KV_RANGE, request, RangeResponse.class, run.freshLimit());
+        return client.call(EtcdMethods.KV_RANGE, request, RangeResponse.class, run.freshLimit());
     }
 
     private void confirm() throws IOException {

@@ -26,6 +26,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import javax.crypto.Cipher;
 import javax.crypto.CipherInputStream;
 import javax.crypto.CipherOutputStream;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RevertPlan implements AutoCloseable {
     private static final int CACHED_LEASES = 100_000;
+    private static final String LIMIT_PREFIX = "__quoin/limit/";
+    private static final ByteString LIMIT_KEYS = ByteString.copyFromUtf8(LIMIT_PREFIX);
 
     private final Run run;
     private final Client client;
@@ -54,6 +57,7 @@ final class RevertPlan implements AutoCloseable {
     private long changed;
     private long deleted;
     private long skipped;
+    private boolean hasKeptLimit;
 
     /** Keys in ascending order. */
     interface Keys {
@@ -103,11 +107,17 @@ final class RevertPlan implements AutoCloseable {
         }
     }
 
-    /** Merges a user's net changes with the current keys, and prints each difference. */
-    void undo(ArchivedChanges changes, Keys current) throws RpcException, IOException {
+    /**
+     * Merges a user's net changes with the current keys, and prints each difference. Returns false if there are no
+     * changes.
+     */
+    boolean undo(ArchivedChanges changes, Keys current) throws RpcException, IOException {
         KeyChange change = changes.next();
+        if (change == null) {
+            return false;
+        }
         // Read the keys after the replay, so that they are at least as new as the archive.
-        KeyValue now = change == null ? null : current.next();
+        KeyValue now = current.next();
         for (; change != null; change = changes.next()) {
             ByteString key = change.getEvent().getKv().getKey();
             while (now != null && ByteString.unsignedLexicographicalComparator().compare(now.getKey(), key) < 0) {
@@ -115,10 +125,14 @@ final class RevertPlan implements AutoCloseable {
             }
             undo(change, now != null && now.getKey().equals(key) ? now : null);
         }
+        return true;
     }
 
     private void undo(KeyChange change, @Nullable KeyValue now) throws RpcException, IOException {
         Event event = change.getEvent();
+        if (keepsLimit(event.getKv())) {
+            return;
+        }
         KeyValue before = event.hasPrevKv() ? event.getPrevKv() : null;
         boolean isDeletion = event.getType() == Event.EventType.DELETE;
         boolean isUndone =
@@ -134,6 +148,18 @@ final class RevertPlan implements AutoCloseable {
         }
     }
 
+    /** Returns true for a client limit that the prefix does not name. Reverting it could unblock a harmful client. */
+    private boolean keepsLimit(KeyValue kv) {
+        if (!kv.getKey().startsWith(LIMIT_KEYS) || run.arguments().word(0).startsWith(LIMIT_PREFIX)) {
+            return false;
+        }
+        if (!hasKeptLimit) {
+            hasKeptLimit = true;
+            run.err().println("Note: client limits stay as they are; to revert them, name the prefix " + LIMIT_PREFIX);
+        }
+        return true;
+    }
+
     private void skip(ByteString key, String reason) {
         skipped++;
         output.skipped(key, reason);
@@ -141,6 +167,9 @@ final class RevertPlan implements AutoCloseable {
 
     private void add(@Nullable KeyValue before, @Nullable KeyValue now) throws RpcException, IOException {
         if (now != null && run.flags().on("only-deleted")) {
+            return;
+        }
+        if (!Objects.equals(before, now) && keepsLimit(before != null ? before : Objects.requireNonNull(now))) {
             return;
         }
         if (before != null) {
