@@ -11,19 +11,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The rates of all members in one period, merged and ordered with the heaviest row first. */
 public final class CostRanking {
     private static final List<Column> COLUMNS = List.of(Column.values());
+    private static final Set<String> WRITE_METHODS = Set.of("Put", "DeleteRange", "Txn");
 
     /**
      * The settings of a ranking.
      *
      * @param sort the column to order by, or null to order by a row's largest share of any column
+     * @param onlyWrites true to count only puts, deletions and transactions
      */
-    public record Options(Grouping by, @Nullable Column sort, int limit) {}
+    public record Options(Grouping by, @Nullable Column sort, int limit, boolean onlyWrites) {
+        /** Returns the grouping to request from the members. Selecting writes needs the method of each row. */
+        public Grouping requested() {
+            return onlyWrites ? Grouping.ALL : by;
+        }
+    }
 
     private final Options options;
     private final List<Grouping> nameColumns;
@@ -62,6 +70,9 @@ public final class CostRanking {
 
     private void add(CostMinute minute, boolean gauges, double factor) {
         for (CostRow row : minute.getRowsList()) {
+            if (options.onlyWrites && !WRITE_METHODS.contains(Display.text(row.getMethod()))) {
+                continue;
+            }
             double[] values = rows.computeIfAbsent(
                     nameColumns.stream().map(column -> name(column, row)).toList(), _ -> new double[COLUMNS.size()]);
             for (Column column : COLUMNS) {

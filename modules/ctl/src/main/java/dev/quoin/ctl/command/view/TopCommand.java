@@ -47,7 +47,7 @@ public final class TopCommand {
                         Flag.duration("window", "1m", "print the average costs of this period"),
                         Flag.string("sort", "", "the column to sort the costs by: " + TopCosts.sortValues()),
                         Flag.number("limit", 20, "the maximum number of rows of costs"),
-                        Flag.bool("prefixes", "short for --by=prefix"))
+                        Flag.bool("prefixes", "show the most frequently changed prefixes"))
                 .does(arguments -> top(new Run(arguments)));
     }
 

@@ -61,7 +61,8 @@ final class TopCosts {
     /** Returns the options, or null if the flags ask for no costs. */
     static CostRanking.@Nullable Options options(Flags flags) {
         String by = flags.text("by");
-        if (by.isEmpty() && flags.on("prefixes")) {
+        boolean onlyWrites = by.isEmpty() && flags.on("prefixes");
+        if (onlyWrites) {
             by = "prefix";
         }
         if (by.isEmpty() && List.of("at", "window", "sort", "limit").stream().noneMatch(flags::isGiven)) {
@@ -86,7 +87,11 @@ final class TopCosts {
         if (flags.number("limit") < 1 || flags.duration("window").toMillis() < MINUTE_MILLIS) {
             throw ExitException.badArguments("--limit must be at least 1, and --window at least 1m");
         }
-        return new CostRanking.Options(grouping, column, Math.clamp(flags.number("limit"), 1, Integer.MAX_VALUE));
+        return new CostRanking.Options(
+                grouping,
+                column == null && onlyWrites ? Column.CALLS : column,
+                Math.clamp(flags.number("limit"), 1, Integer.MAX_VALUE),
+                onlyWrites);
     }
 
     static String sortValues() {
@@ -162,7 +167,7 @@ final class TopCosts {
         return reader.read(
                 members,
                 CostListRequest.newBuilder()
-                        .setBy(options.by())
+                        .setBy(options.requested())
                         .setMaxAgeMillis(maxAgeMillis)
                         .build());
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CostRankingTest {
-    private final CostRanking ranking = new CostRanking(new CostRanking.Options(Grouping.PREFIX, null, 20));
+    private final CostRanking ranking = new CostRanking(new CostRanking.Options(Grouping.PREFIX, null, 20, false));
 
     private static CostRow.Builder row(String prefix, long calls) {
         return CostRow.newBuilder().setPrefix(ByteString.copyFromUtf8(prefix)).setCalls(calls);
@@ -52,6 +52,21 @@ class CostRankingTest {
         ranking.add(List.of(whole), null);
 
         assertThat(table()).containsExactly("/a/ 20 0 0 ms 0 0 B 0 B 0 9 0");
+    }
+
+    @Test
+    void ranksPrefixesByTheirWrites() {
+        CostRanking writes = new CostRanking(new CostRanking.Options(Grouping.PREFIX, Column.CALLS, 20, true));
+        writes.add(
+                List.of(minute(60)
+                        .addRows(row("/read/", 9000).setMethod("Range"))
+                        .addRows(row("/large/", 60).setMethod("Put").setRequestBytes(60_000_000))
+                        .addRows(row("/often/", 600).setMethod("Txn"))
+                        .build()),
+                null);
+
+        assertThat(writes.lines().stream().skip(2).map(line -> line.split(" ")[0]))
+                .containsExactly("/often/", "/large/");
     }
 
     @Test
