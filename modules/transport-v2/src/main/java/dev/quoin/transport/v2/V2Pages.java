@@ -7,6 +7,7 @@ import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.PageRequest;
 import dev.quoin.api.transport.Pages;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.transport.v2.answer.V2Error;
 import dev.quoin.transport.v2.answer.V2Responses;
 import dev.quoin.transport.v2.api.Api;
@@ -125,6 +126,9 @@ final class V2Pages implements Pages {
         }
 
         private Page failed(ApiException e) {
+            if (e.text().startsWith(EtcdError.REQUEST_TOO_MANY_REQUESTS.text())) {
+                return V2Responses.refusal(429, e.text());
+            }
             boolean stranger = e.code() == StatusCode.PERMISSION_DENIED
                     || e.code() == StatusCode.UNAUTHENTICATED
                     || e.code() == StatusCode.INVALID_ARGUMENT && e.text().contains("user");
