@@ -14,6 +14,7 @@ import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -284,8 +285,15 @@ class ClientLimitTest {
         enableAuthentication();
         ApiCaller tenant = noisy.logIn("tenant");
         RecordedCall set = operator.begin(EtcdMethods.QUOTAS_SET_LIMIT, "rule { user: 'tenant' block: true }");
-        List<RecordedCall> deletions = tenant.begin(50, EtcdMethods.KV_DELETE_RANGE, "key: '_' range_end: 'a'");
-        fixture.run("all calls end", () -> set.isEnded() && deletions.stream().allMatch(RecordedCall::isEnded));
+        List<RecordedCall> deletions = new ArrayList<>();
+        // A deletion in every step of the simulation falls between the rule's proposal and its application.
+        fixture.run("the rule is set", () -> {
+            if (deletions.size() < 200) {
+                deletions.add(tenant.begin(EtcdMethods.KV_DELETE_RANGE, "key: '_' range_end: 'a'"));
+            }
+            return set.isEnded();
+        });
+        fixture.run("the deletions end", () -> deletions.stream().allMatch(RecordedCall::isEnded));
 
         assertThat(deletions).anyMatch(RecordedCall::isOk);
         assertThat(set.text()).isEqualTo(OK);
