@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * removed each of them together with its revision log row.
  */
 public final class History {
+    /** The revision for a cursor that returns exactly the rows that have not been removed. */
+    static final long ALL_REVISIONS = 0;
+
     private final ReadView view;
     private final Generations generations;
 
@@ -62,7 +65,7 @@ public final class History {
         byte[] to = HistoryKey.of(key, 0);
         byte[] newest = Keys.EMPTY;
         for (int part = generations.firstAfter(revision); part < generations.count(); part++) {
-            try (Cursor rows = open(part, from, to, false)) {
+            try (Cursor rows = open(part, from, to, false, false)) {
                 if (part < generations.count() - 1) {
                     if (!rows.first()) {
                         continue;
@@ -79,21 +82,27 @@ public final class History {
         return newest;
     }
 
-    /** Opens a cursor over all rows between two history keys, for a single pass. */
+    /**
+     * Opens a cursor over all rows between two history keys, for a single pass. One move may pass a whole draining
+     * generation, so the caller must not hold the writer's lock then.
+     */
     public Cursor sweep(byte @Nullable [] from, byte @Nullable [] to) {
-        return cursor(0, from, to, true);
+        return cursor(ALL_REVISIONS, from, to, true);
     }
 
-    /** Opens a cursor that may omit the rows that no read at a revision or later needs. */
+    /**
+     * Opens a cursor for reads at a revision or later. It may omit the rows that they do not need, or include the
+     * removed rows of a draining generation. Those hide no version, and each still has its successor.
+     */
     Cursor cursor(long revision, byte @Nullable [] from, byte @Nullable [] to, boolean once) {
         List<Cursor> parts = new ArrayList<>();
         for (int part = generations.firstAfter(revision); part < generations.count(); part++) {
-            parts.add(open(part, from, to, once));
+            parts.add(open(part, from, to, once, revision == ALL_REVISIONS && generations.isDraining(part)));
         }
         return parts.size() == 1 ? parts.getFirst() : new MergedCursor(parts);
     }
 
-    private Cursor open(int part, byte @Nullable [] from, byte @Nullable [] to, boolean once) {
+    private Cursor open(int part, byte @Nullable [] from, byte @Nullable [] to, boolean once, boolean hidesRemoved) {
         if (generations.count() == 0) {
             return openRows(from, to, once);
         }
@@ -108,8 +117,7 @@ public final class History {
         return new GenerationCursor(
                 rows,
                 historyKey -> generations.row(part, historyKey),
-                row -> generations.isDraining(part)
-                        && isRemoved(part, HistoryKey.userKey(row), HistoryKey.revision(row)));
+                row -> hidesRemoved && isRemoved(part, HistoryKey.userKey(row), HistoryKey.revision(row)));
     }
 
     private Cursor openRows(byte @Nullable [] from, byte @Nullable [] to, boolean once) {

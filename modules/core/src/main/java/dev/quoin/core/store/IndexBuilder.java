@@ -28,7 +28,8 @@ public final class IndexBuilder {
     /**
      * Builds a small part of the index between two batches.
      *
-     * @return false if that must wait, because the index could take much of the volume's free space
+     * @return false if that must wait, because the index could take much of the volume's free space, or a generation is
+     *     draining
      */
     public boolean step() {
         if (backend.room() < index.neededBytes(size.bytes())) {
@@ -47,6 +48,10 @@ public final class IndexBuilder {
         }
         store.writer().lock();
         try (WriteTxn txn = backend.begin()) {
+            if (store.committed().generations().isDraining(0)) {
+                // A step could pass all removed rows of that generation while it blocks the writes.
+                return false;
+            }
             if (surveys) {
                 index.surveyed(size.bytes(), pays);
             } else if (!store.isApplyingLargeRequest()) {

@@ -167,7 +167,7 @@ final class VersionIndex {
                 return false;
             }
         }
-        try (Cursor rows = History.of(view).sweep(HistoryKey.lowerBound(key), null)) {
+        try (Cursor rows = History.of(view).sweep(HistoryKey.lowerBound(key), HistoryKey.of(key, 0))) {
             return rows.first() && rows.value().hasRemaining();
         }
     }

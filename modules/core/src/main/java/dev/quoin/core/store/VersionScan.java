@@ -44,7 +44,7 @@ public final class VersionScan implements AutoCloseable {
     private VersionScan(StoreView view, KeyRange range, boolean skipsDeleted) {
         this.skipsDeleted = skipsDeleted;
         head = view.backend().sweep(Tables.HEAD, range.from(), range.to());
-        history = view.cursorsAt(0, true).openHistory(range);
+        history = view.cursorsAt(History.ALL_REVISIONS, true).openHistory(range);
     }
 
     /** Moves to the next version. Must not be called again after it has returned false. */

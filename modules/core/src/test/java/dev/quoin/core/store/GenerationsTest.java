@@ -129,6 +129,48 @@ class GenerationsTest {
         assertThat(member.store.generations()).isZero();
     }
 
+    /** A step holds the writer's lock, so it must not pass the removed rows of a draining generation. */
+    @Test
+    void indexStepsStayShortDuringACompaction() {
+        ObservedBackend backend = new ObservedBackend();
+        backend.scrambleDiscarded(true);
+        Store store = Store.open(
+                backend,
+                Tuning.of(KnobSettings.parse("core.generation-bytes=1,core.index-above-bytes=1,core.step-rows=2")));
+        for (int round = 0; round < 2; round++) {
+            StoreTxn txn = store.begin();
+            for (int i = 0; i < 2000; i++) {
+                byte[] key = ("key" + (1000 + i % 500)).getBytes(US_ASCII);
+                txn.put(key, new byte[2000], 0, 2000, 0);
+                txn.endRequest();
+                if (i % 500 > 0) {
+                    txn.delete(key);
+                    txn.endRequest();
+                }
+            }
+            txn.compact(round == 0 ? txn.revision() : txn.revision() - 20);
+            txn.planGenerations(true);
+            store.commit(txn, round + 1);
+        }
+
+        Compaction compaction = new Compaction(store, 50, SimHost.alone(1).clock());
+        IndexBuilder index = new IndexBuilder(store);
+        while (compaction.isPending() || index.hasWork()) {
+            compaction.step();
+            long before = backend.reads();
+            index.step();
+            assertThat(backend.reads() - before).isLessThan(300);
+        }
+
+        try (StoreView view = store.openView()) {
+            assertThat(view.hasIndex()).isTrue();
+            for (long at = view.compacted(); at <= view.revision(); at++) {
+                assertThat(Member.list(view.scanIndex(ALL, at, false, () -> true)))
+                        .hasSameSizeAs(Member.list(view.scan(ALL, at)));
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
