@@ -3,6 +3,8 @@ package dev.quoin.tests.compat.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quoin.tests.harness.Command;
+import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Sends the same random steps, covering the whole API, to the newest available etcd and to the server under test. Every
  * response, error and event must match. {@code -Dquoin.differential.seeds=100} sets the number of seeds, and
- * {@code -Dquoin.differential.first=…} sets the first seed.
+ * {@code -Dquoin.differential.first=…} sets the first seed. Odd seeds have a tiny record cache and tiny history
+ * generations. {@code -Dquoin.differential.backend=…} selects a backend.
  */
 @Tag("gate")
 class DifferentialIT {
@@ -33,16 +36,23 @@ class DifferentialIT {
 
     private static final int LIMIT = Integer.getInteger("quoin.differential.failures", 3);
 
+    private static final String BACKEND = System.getProperty("quoin.differential.backend", "");
+
+    private static final String TINY_STRUCTURES =
+            "-Dquoin.tuning=core.generation-bytes=1,core.record-cache-bytes=4000,core.verify-record-cache=1";
+
     @TempDir
     Path folder;
 
     private int pairs;
+    private boolean hasTinyStructures;
 
     @Test
     void responsesMatchEtcd() throws IOException {
         assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
         List<String> failures = new ArrayList<>();
         for (long seed = FIRST; seed < FIRST + SEEDS && failures.size() < LIMIT; seed++) {
+            hasTinyStructures = seed % 2 != 0;
             Optional<Difference> found = talk(seed);
             if (found.isEmpty()) {
                 System.out.println("seed " + seed + ": the same");
@@ -88,10 +98,18 @@ class DifferentialIT {
         }
     }
 
+    private NodeSpec configure(NodeSpec spec) {
+        if (!BACKEND.isEmpty()) {
+            spec.flag("--backend", BACKEND);
+        }
+        return hasTinyStructures ? spec.environment("QUOIN_JAVA_OPTS", Command.javaOptionsWith(TINY_STRUCTURES)) : spec;
+    }
+
     private Pair pair() {
         return new Pair(
                 Peer.findNewest().orElseThrow().server(),
                 ServerProgram.underTest(),
+                this::configure,
                 folder.resolve(Integer.toString(pairs++)));
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -57,11 +58,11 @@ final class Pair implements AutoCloseable {
 
     private long compacted = -1;
 
-    Pair(ServerProgram etcd, ServerProgram underTest, Path folder) {
+    Pair(ServerProgram etcd, ServerProgram underTest, UnaryOperator<NodeSpec> settings, Path folder) {
         Ports advertised = Ports.free();
         expected = new Side(spec(etcd, folder.resolve("etcd"), advertised));
         try {
-            actual = new Side(spec(underTest, folder.resolve("under-test"), advertised));
+            actual = new Side(settings.apply(spec(underTest, folder.resolve("under-test"), advertised)));
         } catch (RuntimeException | AssertionError e) {
             expected.close();
             throw e;
