@@ -31,6 +31,7 @@ public final class LimitStage {
     private final Callers callers;
     private final Delays delays;
     private final LeaseAdmission leases;
+    private final BlockAdmission blocks;
     private final int maxTxnOps;
     /** Streams end in the order in which they opened, so that a simulation can be repeated. Iterate over a copy. */
     private final Set<LimitedStream> streams = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -48,6 +49,7 @@ public final class LimitStage {
         this.maxTxnOps = maxTxnOps;
         this.delays = new Delays(limits, clock, waiting);
         this.leases = new LeaseAdmission(store, limits.agent(), delays, clock);
+        this.blocks = new BlockAdmission(store, limits, delays, maxTxnOps);
         limits.onChange(() -> List.copyOf(streams).forEach(LimitedStream::applyRules));
     }
 
@@ -76,7 +78,7 @@ public final class LimitStage {
             return;
         }
         if (Refusal.isBlocked(rules)) {
-            delays.reject(call, rules, Refusal.BLOCKED);
+            blocks.admit(method, call, request, rules, next);
             return;
         }
         TxnRequest txn = method == EtcdMethods.KV_TXN
@@ -88,13 +90,19 @@ public final class LimitStage {
             handler.handle(call, request);
         } else {
             boolean isRelease = txn == null ? Releases.includes(method, request) : Releases.includes(txn);
-            delay(call, request, rules, cost, isRelease, handler);
+            delay(method, call, request, rules, cost, isRelease, handler);
         }
     }
 
     /** Delays a request above a rate, or rejects it. A rejected request does not count against the rates. */
     private void delay(
-            Call call, ByteBuffer request, List<ClientLimit> rules, Cost cost, boolean isRelease, UnaryHandler next) {
+            EtcdMethods method,
+            Call call,
+            ByteBuffer request,
+            List<ClientLimit> rules,
+            Cost cost,
+            boolean isRelease,
+            UnaryHandler next) {
         Delays.Held held = delays.hold(rules, request);
         if (held == null) {
             if (isRelease) {
@@ -112,17 +120,17 @@ public final class LimitStage {
             return;
         }
         limits.countDelayed(rules);
-        delays.after(wait < 0 ? maxWait : wait, call, () -> resume(call, held.release(), next));
+        delays.after(wait < 0 ? maxWait : wait, call, () -> resume(method, call, held.release(), next));
     }
 
-    private void resume(Call call, ByteBuffer request, UnaryHandler next) {
+    private void resume(EtcdMethods method, Call call, ByteBuffer request, UnaryHandler next) {
         if (CallResponses.closeIfCancelled(call)) {
             return;
         }
         try {
             List<ClientLimit> rules = rulesOf(call);
             if (Refusal.isBlocked(rules)) {
-                delays.reject(call, rules, Refusal.BLOCKED);
+                blocks.admit(method, call, request, rules, next);
             } else {
                 next.handle(call, request);
             }

@@ -31,11 +31,16 @@ import org.jspecify.annotations.Nullable;
  * its first watch and the watches without a revision. A client that loops on one stream slows down after
  * {@link #RESUMPTION_NANOS} at the latest, and one that opens new streams slows down at once.
  *
+ * <p>A block must not fail the watch with which a candidate waits for its predecessor (see {@link Releases}). It
+ * therefore ends a watch stream once, with a status after which clients resume, and then refuses the other watches.
+ *
  * <p>The event loop owns the handler and the waiting requests. It may close the call while the handler's thread sends,
  * because the stage Admit serializes both for every stream that depends on the cluster.
  */
 final class LimitedStream extends ForwardedCall implements CallListener, Resumable, WatchAllowance {
     private static final long RESUMPTION_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Bounds the retries of a blocked client on a new stream, without holding up the watch of a lock for long. */
+    private static final long BLOCKED_RESUMPTION_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final EtcdMethods method;
     private final Cost cost;
@@ -90,7 +95,7 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     CallListener open(StreamHandler next) {
         findRules();
         boolean isObserver = method == EtcdMethods.ELECTION_OBSERVE;
-        if (Refusal.isBlocked(rules)) {
+        if (method != EtcdMethods.WATCH && Refusal.isBlocked(rules)) {
             reject(Refusal.BLOCKED);
         } else if (isObserver && !allowsAnotherWatch()) {
             reject(Refusal.WATCHES);
@@ -106,25 +111,39 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         return this;
     }
 
-    /** Adopts the current rules, and ends the stream if they block it. Any thread may call this. */
+    /** Adopts the current rules, and ends the stream if they newly block it. Any thread may call this. */
     void applyRules() {
-        findRules();
-        if (Refusal.isBlocked(rules)) {
+        if (findRules()) {
             loop().execute(() -> {
                 if (handler != null && !hasEnded) {
                     limits.countRejected(rules);
-                    abort(Refusal.BLOCKED);
+                    endBlocked();
                 }
             });
         }
     }
 
-    private synchronized void findRules() {
+    private void endBlocked() {
+        if (method != EtcdMethods.WATCH) {
+            abort(Refusal.BLOCKED);
+            return;
+        }
+        Runnable closing = () -> fail(StatusCode.UNAVAILABLE, Refusal.BLOCKED.text);
+        if (!end(closing)) {
+            closing.run();
+            onCancel();
+        }
+    }
+
+    /** Returns true if the rules block the stream, and the previous ones did not. */
+    private synchronized boolean findRules() {
+        boolean wasBlocked = Refusal.isBlocked(rules);
         if (!hasEnded) {
             addWatches(-watches);
             rules = limits.find(user, remoteAddress());
             addWatches(watches);
         }
+        return !wasBlocked && Refusal.isBlocked(rules);
     }
 
     @Override
@@ -147,11 +166,11 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
             return null;
         }
         limits.countRejected(rules);
-        return Refusal.WATCHES.text;
+        return Refusal.isBlocked(rules) ? Refusal.BLOCKED.text : Refusal.WATCHES.text;
     }
 
     private boolean allows(WatchCreateRequest watch) {
-        return allowsAnotherWatch() || Releases.watchesPredecessor(watch);
+        return (allowsAnotherWatch() && !Refusal.isBlocked(rules)) || Releases.watchesPredecessor(watch);
     }
 
     private boolean allowsAnotherWatch() {
@@ -201,6 +220,11 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
 
     private long reserveWatch(List<ClientLimit> now, WatchCreateRequest watch) {
         boolean mayBeResumed = watch.getStartRevision() > 0 && delays.nanoTime() - resumptionEnd < 0;
+        if (Refusal.isBlocked(now)) {
+            boolean isPrompt = mayBeResumed && hasChargedWatch;
+            hasChargedWatch = true;
+            return isPrompt ? BLOCKED_RESUMPTION_NANOS : Delays.ERROR_DELAY_NANOS;
+        }
         if (mayBeResumed && hasChargedWatch) {
             return 0;
         }

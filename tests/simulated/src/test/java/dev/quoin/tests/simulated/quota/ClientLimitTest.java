@@ -205,8 +205,9 @@ class ClientLimitTest {
         assertThat(range("key: 'l/' range_end: 'l0'").getCount())
                 .as("the waiter has left the queue")
                 .isOne();
-        assertThat(List.of(noisy.call(EtcdMethods.KV_RANGE, GET), noisy.call(EtcdMethods.WATCH, WATCH)))
-                .containsOnly(BLOCKED);
+        assertThat(noisy.call(EtcdMethods.KV_RANGE, GET)).isEqualTo(BLOCKED);
+        assertThat(firstResponse(noisy.begin(EtcdMethods.WATCH, WATCH)).getCancelReason())
+                .isEqualTo(BLOCKED);
 
         pass(Duration.ofSeconds(60));
         assertThat(noisy.call(EtcdMethods.KV_RANGE, GET)).isEqualTo(OK);

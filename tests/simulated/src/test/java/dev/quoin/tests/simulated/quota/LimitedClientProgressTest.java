@@ -2,6 +2,7 @@ package dev.quoin.tests.simulated.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.RangeResponse;
@@ -20,9 +21,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a limited client slows down without losing its watches or blocking others, in virtual time. */
 class LimitedClientProgressTest {
     private static final String OK = "";
+    private static final String BLOCKED = "an operator has blocked this client";
     private static final String KEY = "key: 'k'";
     private static final String WATCH = "create_request { key: 'k' }";
     private static final String RESUME = "create_request { key: 'k' start_revision: 1 }";
+    private static final String READ_PREDECESSOR =
+            "key: 'e/' range_end: 'e0' limit: 1 sort_target: CREATE sort_order: DESCEND max_create_revision: 1";
 
     private final NodeFixture fixture = new NodeFixture();
     private final ApiCaller limited = new ApiCaller(fixture, "10.0.0.7:4000", Map.of());
@@ -72,14 +76,74 @@ class LimitedClientProgressTest {
         RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
         limited.begin(20, EtcdMethods.KV_RANGE, KEY);
 
-        assertThat(
-                        limited.call(
-                                EtcdMethods.KV_RANGE,
-                                "key: 'e/' range_end: 'e0' limit: 1 sort_target: CREATE sort_order: DESCEND max_create_revision: 1"))
-                .isEqualTo(OK);
+        assertThat(limited.call(EtcdMethods.KV_RANGE, READ_PREDECESSOR)).isEqualTo(OK);
         createWatches(stream, 1, "create_request { key: 'e/694d7a1b2c3d4e05' start_revision: 1 }");
         assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCanceled())
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            LOCK_UNLOCK     | key: 'l/1'                                                                      | true
+            ELECTION_RESIGN | leader { name: 'l' key: 'l/1' rev: 2 lease: 1 }                                 | true
+            KV_DELETE_RANGE | key: 'l/1'                                                                      | true
+            KV_TXN          | success { request_delete_range { key: 'l/1' } }                                 | true
+            LOCK_UNLOCK     | key: 'k'                                                                        | false
+            KV_DELETE_RANGE | key: 'jobs/1799418000000'                                                       | false
+            KV_DELETE_RANGE | key: 'l/1' range_end: 'z'                                                       | false
+            KV_TXN          | success { request_put { key: 'l/1' } }                                          | false
+            KV_TXN          | success [{ request_delete_range { key: 'l/1' } }, { request_put { key: 'k' } }] | false
+            """)
+    void blockAdmitsOnlyTheReleaseOfALock(EtcdMethods method, String request, boolean isAdmitted) throws Exception {
+        limited.response(EtcdMethods.LEASE_GRANT, "ID: 1 TTL: 600");
+        limited.response(EtcdMethods.LOCK_LOCK, "name: 'l' lease: 1");
+        limit("block: true");
+
+        assertThat(limited.call(method, request).contains(BLOCKED)).isEqualTo(!isAdmitted);
+        assertThat(RangeResponse.parseFrom(other.response(EtcdMethods.KV_RANGE, "key: 'l/1'"))
+                        .getCount())
+                .isEqualTo(isAdmitted ? 0 : 1);
+    }
+
+    @Test
+    void blockAdmitsAReleaseThatWasWaiting() {
+        limited.response(EtcdMethods.LEASE_GRANT, "ID: 1 TTL: 600");
+        limit("max_writes_per_second: 1");
+        limited.begin(3, EtcdMethods.KV_PUT, KEY);
+        RecordedCall release = limited.begin(EtcdMethods.KV_DELETE_RANGE, "key: 'l/1'");
+
+        limit("block: true");
+        fixture.run("the release ends", release::isEnded);
+
+        assertThat(release.text()).isEqualTo(OK);
+    }
+
+    @Test
+    void blockedCandidateResumesOnlyTheWatchOfItsPredecessor() throws Exception {
+        String predecessor = "create_request { key: 'e/694d7a1b2c3d4e05' start_revision: 1 }";
+        RecordedCall first = limited.begin(EtcdMethods.WATCH, predecessor);
+        pass(Duration.ofSeconds(1));
+        other.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.7' block: true } duration_millis: 60000");
+        fixture.run("the stream ends", first::isEnded);
+        assertThat(first.status()).isEqualTo(StatusCode.UNAVAILABLE);
+
+        RecordedCall stream = limited.begin(EtcdMethods.WATCH, predecessor);
+        fixture.run("the watch responds", () -> !stream.messages().isEmpty());
+        assertThat(lastResponse(stream).getCanceled()).isFalse();
+        assertThat(createWatches(stream, 100, RESUME)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(5));
+        assertThat(createWatches(stream, 5, WATCH)).isGreaterThan(Duration.ofSeconds(4));
+        assertThat(lastResponse(stream).getCancelReason()).contains(BLOCKED);
+        assertThat(limited.call(EtcdMethods.KV_RANGE, READ_PREDECESSOR)).isEqualTo(OK);
+
+        other.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.9' block: true }");
+        pass(Duration.ofSeconds(60));
+        assertThat(stream.isEnded()).isFalse();
+        createWatches(stream, 1, WATCH);
+        assertThat(lastResponse(stream).getCanceled()).isFalse();
+    }
+
+    private static WatchResponse lastResponse(RecordedCall stream) throws Exception {
+        return WatchResponse.parseFrom(stream.messages().getLast());
     }
 
     @Test
