@@ -56,6 +56,22 @@ class RequestShapeTest {
         assertThat(new String(shape.key(), 0, shape.prefixLength(), UTF_8)).isEqualTo(prefix);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            request_put { key: "/idx/a" value: "v" }                   | /bulk/
+            request_put { key: "/idx/a" value: "larger than one put" } | /bulk/
+            request_delete_range { key: "/old/a" }                     | /bulk/
+            request_delete_range { key: "/old/" range_end: "/old0" }   | /old/
+            """)
+    void choosesThePrefixWithMostWrittenBytes(String first, String prefix) throws TextFormat.ParseException {
+        String put = "success { request_put { key: '/bulk/k' value: '0123456789' } } ";
+        String nested = "success { request_txn { " + put + "} } ";
+
+        RequestShape shape = read(EtcdMethods.KV_TXN, "success { " + first + " } " + put + nested);
+
+        assertThat(new String(shape.key(), 0, shape.prefixLength(), UTF_8)).isEqualTo(prefix);
+    }
+
     @Test
     void truncatesLongKeys() {
         PutRequest put = PutRequest.newBuilder()
