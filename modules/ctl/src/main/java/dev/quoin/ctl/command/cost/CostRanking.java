@@ -1,30 +1,31 @@
 package dev.quoin.ctl.command.cost;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.protocol.cost.CostListRequest.Grouping;
 import dev.quoin.protocol.cost.CostMinute;
 import dev.quoin.protocol.cost.CostRow;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The rates of all members in one period, merged and ordered with the heaviest row first. */
 public final class CostRanking {
     private static final List<Column> COLUMNS = List.of(Column.values());
-    private static final Set<String> WRITE_METHODS = Set.of("Put", "DeleteRange", "Txn");
 
     /**
      * The settings of a ranking.
      *
      * @param sort the column to order by, or null to order by a row's largest share of any column
-     * @param onlyWrites true to count only puts, deletions and transactions
+     * @param onlyWrites true to count only puts, deletions and transactions that write. Without {@code sort}, the row
+     *     with the most bytes is then first, and the others follow by their larger share of the bytes or the calls.
      */
     public record Options(Grouping by, @Nullable Column sort, int limit, boolean onlyWrites) {
         /** Returns the grouping to request from the members. Selecting writes needs the method of each row. */
@@ -35,7 +36,7 @@ public final class CostRanking {
 
     private final Options options;
     private final List<Grouping> nameColumns;
-    private final Map<List<String>, double[]> rows = new HashMap<>();
+    private final Map<List<ByteString>, double[]> rows = new HashMap<>();
     private long fromMillis = Long.MAX_VALUE;
     private long toMillis;
 
@@ -70,7 +71,7 @@ public final class CostRanking {
 
     private void add(CostMinute minute, boolean gauges, double factor) {
         for (CostRow row : minute.getRowsList()) {
-            if (options.onlyWrites && !WRITE_METHODS.contains(Display.text(row.getMethod()))) {
+            if (options.onlyWrites && !isWrite(row)) {
                 continue;
             }
             double[] values = rows.computeIfAbsent(
@@ -81,12 +82,20 @@ public final class CostRanking {
         }
     }
 
-    private static String name(Grouping column, CostRow row) {
+    private static boolean isWrite(CostRow row) {
+        return switch (row.getMethod()) {
+            case "Put", "DeleteRange" -> true;
+            case "Txn" -> row.getWrittenBytes() > 0 || row.getDeletedKeys() > 0 || row.getErrors() > 0;
+            default -> false;
+        };
+    }
+
+    private static ByteString name(Grouping column, CostRow row) {
         return switch (column) {
-            case USER -> Display.text(row.getUser());
-            case CLIENT -> Display.text(row.getClient());
-            case METHOD -> Display.text(row.getMethod());
-            default -> Display.text(row.getPrefix());
+            case USER -> row.getUserBytes();
+            case CLIENT -> row.getClientBytes();
+            case METHOD -> row.getMethodBytes();
+            default -> row.getPrefix();
         };
     }
 
@@ -95,28 +104,46 @@ public final class CostRanking {
         return toMillis == 0;
     }
 
-    private List<Map.Entry<List<String>, double[]>> ranked() {
+    private List<Map.Entry<List<ByteString>, double[]>> ranked() {
         double[] totals = new double[COLUMNS.size()];
         for (double[] values : rows.values()) {
             // A difference is negative if the member has merged the row into another one meanwhile.
             Arrays.setAll(values, i -> values[i] < 1e-9 ? 0 : values[i]);
             Arrays.setAll(totals, i -> totals[i] + values[i]);
         }
-        Column sort = options.sort;
-        ToDoubleFunction<double[]> weight = sort != null
-                ? values -> values[sort.ordinal()]
-                : values -> COLUMNS.stream()
-                        .mapToDouble(column ->
-                                values[column.ordinal()] / Math.max(totals[column.ordinal()], column.notableTotal))
-                        .max()
-                        .orElse(0);
+        ToDoubleFunction<double[]> weight = weight(totals);
         return rows.entrySet().stream()
                 .filter(row -> Arrays.stream(row.getValue()).anyMatch(value -> value > 0))
                 .sorted(Comparator.comparingDouble(
-                                (Map.Entry<List<String>, double[]> row) -> -weight.applyAsDouble(row.getValue()))
-                        .thenComparing(row -> row.getKey().toString()))
+                                (Map.Entry<List<ByteString>, double[]> row) -> -weight.applyAsDouble(row.getValue()))
+                        .thenComparing(row -> texts(row.getKey()).toString()))
                 .limit(options.limit)
                 .toList();
+    }
+
+    private ToDoubleFunction<double[]> weight(double[] totals) {
+        Column sort = options.sort;
+        if (sort != null) {
+            return values -> values[sort.ordinal()];
+        }
+        if (!options.onlyWrites) {
+            return values -> COLUMNS.stream()
+                    .mapToDouble(column ->
+                            values[column.ordinal()] / Math.max(totals[column.ordinal()], column.notableTotal))
+                    .max()
+                    .orElse(0);
+        }
+        int bytes = Column.RECEIVED.ordinal();
+        int calls = Column.CALLS.ordinal();
+        double mostBytes =
+                rows.values().stream().mapToDouble(row -> row[bytes]).max().orElse(0);
+        return values -> values[bytes] >= mostBytes
+                ? Double.POSITIVE_INFINITY
+                : Math.max(values[bytes] / totals[bytes], values[calls] / Math.max(totals[calls], Double.MIN_NORMAL));
+    }
+
+    private static List<String> texts(List<ByteString> names) {
+        return names.stream().map(Display::text).toList();
     }
 
     /** Returns the period and the table. */
@@ -129,9 +156,9 @@ public final class CostRanking {
                 new ArrayList<>(nameColumns.stream().map(Grouping::name).toList());
         COLUMNS.forEach(column -> titles.add(column.title));
         cells.add(titles);
-        for (Map.Entry<List<String>, double[]> row : ranked()) {
+        for (Map.Entry<List<ByteString>, double[]> row : ranked()) {
             List<String> line = new ArrayList<>();
-            row.getKey().forEach(name -> line.add(name.isEmpty() ? "(none)" : name));
+            texts(row.getKey()).forEach(name -> line.add(name.isEmpty() ? "(none)" : name));
             COLUMNS.forEach(column -> line.add(column.format(row.getValue()[column.ordinal()])));
             cells.add(line);
         }
@@ -164,12 +191,15 @@ public final class CostRanking {
         return fields;
     }
 
-    private Map<String, Object> fields(Map.Entry<List<String>, double[]> row) {
+    private Map<String, Object> fields(Map.Entry<List<ByteString>, double[]> row) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < nameColumns.size(); i++) {
-            fields.put(
-                    nameColumns.get(i).name().toLowerCase(Locale.ROOT),
-                    row.getKey().get(i));
+            ByteString name = row.getKey().get(i);
+            fields.put(nameColumns.get(i).name().toLowerCase(Locale.ROOT), name.toStringUtf8());
+            if (nameColumns.get(i) == Grouping.PREFIX) {
+                // A JSON string cannot hold the bytes that are not valid UTF-8.
+                fields.put("prefix_base64", Base64.getEncoder().encodeToString(name.toByteArray()));
+            }
         }
         COLUMNS.forEach(column -> fields.put(column.jsonName, Math.rint(row.getValue()[column.ordinal()] * 1e4) / 1e4));
         return fields;

@@ -1,12 +1,14 @@
 package dev.quoin.ctl.command.cost;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.api.internal.Json;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.text.GoQuote;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Bytes;
+import java.util.HexFormat;
 import java.util.Locale;
 
 /** Formats names and numbers as Unicode text. Clients choose names and keys, so none may reach a terminal unescaped. */
@@ -35,6 +37,21 @@ public final class Display {
     public static String text(ByteString key) {
         String quoted = GoQuote.quote(Bytes.raw(key));
         return Raw.text(quoted.substring(1, quoted.length() - 1));
+    }
+
+    /** Returns JSON in which all control and format characters are escapes, which a parser reads as the original. */
+    public static String json(Object value) {
+        StringBuilder json = new StringBuilder();
+        String plain = Json.of(value);
+        for (int i = 0; i < plain.length(); i++) {
+            char c = plain.charAt(i);
+            if (Character.isISOControl(c) || Character.getType(c) == Character.FORMAT) {
+                json.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                json.append(c);
+            }
+        }
+        return json.toString();
     }
 
     /** Quotes a name or key for a shell. */

@@ -77,9 +77,9 @@ final class ClientText {
 
     Finding finding(boolean isSteady) {
         Map<String, String> subject = new LinkedHashMap<>();
-        subject.put("user", Display.text(user));
-        subject.put("client", Display.text(address));
-        subject.put("prefix", Display.text(prefix));
+        subject.put("user", user);
+        subject.put("client", address);
+        subject.put("prefix", prefix.toStringUtf8());
         subject.values().removeIf(String::isEmpty);
         return new Finding(
                 load.kind,
@@ -122,7 +122,20 @@ final class ClientText {
         return Display.text(heaviest(CostRow::getMethod).getKey());
     }
 
+    /** Returns the part of the peak under the named prefix, so that other calls do not dilute an average per call. */
+    private Activity peakUnderPrefix() {
+        List<CostRow> rows = peak.rows().stream()
+                .filter(row -> row.getPrefix().startsWith(prefix))
+                .toList();
+        double part = rows.stream().mapToDouble(load::amount).sum() / total();
+        return new Activity(peak.slice(), rows, part * peak.amount(), part * peak.share());
+    }
+
     private String evidence() {
+        return evidence(load == Load.GROWTH || load == Load.LISTS ? peakUnderPrefix() : peak);
+    }
+
+    private String evidence(Activity peak) {
         String calls = number(peak.perSecond(CostRow::getCalls)) + " " + method() + " calls/s";
         String sent = bytes(peak.perSecond(CostRow::getResponseBytes)) + "/s";
         String facts = switch (load) {

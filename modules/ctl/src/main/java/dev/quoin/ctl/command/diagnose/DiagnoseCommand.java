@@ -1,6 +1,5 @@
 package dev.quoin.ctl.command.diagnose;
 
-import dev.quoin.api.internal.Json;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
@@ -62,7 +61,7 @@ public final class DiagnoseCommand {
                 List<MemberCosts> costs = reader.read(members, CostListRequest.getDefaultInstance());
                 List<Optional<StatusResponse>> statuses = asked.join();
                 Diagnosis diagnosis = new Diagnosis(costs, errors(members, statuses), at);
-                (isJson ? List.of(Json.of(diagnosis.fields())) : diagnosis.lines())
+                (isJson ? List.of(Display.json(diagnosis.fields())) : diagnosis.lines())
                         .forEach(line -> run.out().println(Raw.ofText(line)));
                 String file = run.flags().text(FILE);
                 if (!file.isEmpty()) {

@@ -45,7 +45,8 @@ final class SupportFile {
         List<Map<String, Object>> pages = CostReader.ofEach(members, member -> pages(run, member));
         try (Writer out = Channels.newWriter(
                 PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), UTF_8)) {
-            out.write("{\"report\":" + Json.of(diagnosis.lines()) + ",\n\"diagnosis\":" + Json.of(diagnosis.fields()));
+            out.write("{\"report\":" + Json.of(diagnosis.lines()) + ",\n\"diagnosis\":"
+                    + Display.json(diagnosis.fields()));
             out.write(",\n\"members\":[");
             for (int i = 0; i < members.size(); i++) {
                 Map<String, Object> member = new LinkedHashMap<>(fields(members.get(i)));

@@ -1,6 +1,5 @@
 package dev.quoin.ctl.command.view;
 
-import dev.quoin.api.internal.Json;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
@@ -47,7 +46,7 @@ public final class TopCommand {
                         Flag.duration("window", "1m", "print the average costs of this period"),
                         Flag.string("sort", "", "the column to sort the costs by: " + TopCosts.sortValues()),
                         Flag.number("limit", 20, "the maximum number of rows of costs"),
-                        Flag.bool("prefixes", "show the most frequently changed prefixes"))
+                        Flag.bool("prefixes", "show the prefixes with the most written bytes and writes"))
                 .does(arguments -> top(new Run(arguments)));
     }
 
@@ -65,7 +64,7 @@ public final class TopCommand {
             TopCosts costs = options == null ? null : new TopCosts(reader, options);
             if (costs != null && at != null) {
                 TopCosts.Report report = costs.at(at, run.flags().duration("window"));
-                print(run, isJson ? List.of(Json.of(Map.of("costs", report.fields()))) : report.lines());
+                print(run, isJson ? List.of(Display.json(Map.of("costs", report.fields()))) : report.lines());
                 return;
             }
             try (Sampler sampler = new Sampler(run, cluster)) {
@@ -106,7 +105,7 @@ public final class TopCommand {
             if (report != null) {
                 fields.put("costs", report.fields());
             }
-            print(run, List.of(Json.of(fields)));
+            print(run, List.of(Display.json(fields)));
         } else {
             print(run, TopScreen.lines(first, second, report == null ? List.of() : report.lines()));
         }

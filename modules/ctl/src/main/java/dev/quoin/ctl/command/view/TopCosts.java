@@ -88,10 +88,7 @@ final class TopCosts {
             throw ExitException.badArguments("--limit must be at least 1, and --window at least 1m");
         }
         return new CostRanking.Options(
-                grouping,
-                column == null && onlyWrites ? Column.CALLS : column,
-                Math.clamp(flags.number("limit"), 1, Integer.MAX_VALUE),
-                onlyWrites);
+                grouping, column, Math.clamp(flags.number("limit"), 1, Integer.MAX_VALUE), onlyWrites);
     }
 
     static String sortValues() {

@@ -55,18 +55,29 @@ class CostRankingTest {
     }
 
     @Test
-    void ranksPrefixesByTheirWrites() {
-        CostRanking writes = new CostRanking(new CostRanking.Options(Grouping.PREFIX, Column.CALLS, 20, true));
+    void ranksPrefixesByWrittenBytesAndWrites() {
+        CostRanking writes = new CostRanking(new CostRanking.Options(Grouping.PREFIX, null, 20, true));
         writes.add(
                 List.of(minute(60)
                         .addRows(row("/read/", 9000).setMethod("Range"))
                         .addRows(row("/large/", 60).setMethod("Put").setRequestBytes(60_000_000))
-                        .addRows(row("/often/", 600).setMethod("Txn"))
+                        .addRows(row("/often/", 600).setMethod("Txn").setWrittenBytes(1))
+                        .addRows(row("/medium/", 6).setMethod("Put").setRequestBytes(50_000_000))
+                        .addRows(row("/compared/", 9000).setMethod("Txn"))
                         .build()),
                 null);
 
         assertThat(writes.lines().stream().skip(2).map(line -> line.split(" ")[0]))
-                .containsExactly("/often/", "/large/");
+                .containsExactly("/large/", "/often/", "/medium/");
+    }
+
+    @Test
+    void jsonHasTheRealNames() {
+        CostRanking all = new CostRanking(new CostRanking.Options(Grouping.ALL, null, 20, false));
+        all.add(List.of(minute(60).addRows(row("/\n\u009b/", 1).setUser("a\"b")).build()), null);
+
+        assertThat(Display.json(all.fields()))
+                .contains("\"user\":\"a\\\"b\"", "\"prefix\":\"/\\n\\u009b/\"", "\"prefix_base64\":\"LwrCmy8=\"");
     }
 
     @Test

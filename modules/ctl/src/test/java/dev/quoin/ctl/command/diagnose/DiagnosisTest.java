@@ -127,6 +127,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void evidenceLeavesOutTheClientsCallsUnderOtherPrefixes() {
+        plant(0, 5, 6, minute -> {
+            minute.addRows(row("loader", "Txn", "/bulk/", 24).setWrittenBytes(2_400_000));
+            minute.addRows(row("loader", "Txn", "/small/", 108).setWrittenBytes(2000));
+        });
+
+        assertThat(diagnose(null).lines()).anyMatch(line -> line.contains("0.4 Txn calls/s of 100 kB each"));
+    }
+
+    @Test
     void namesEachCauseAndNothingElse() {
         plant(
                 0,
