@@ -46,6 +46,8 @@ public final class ChangeFeed {
     private final List<Pending> pending = new ArrayList<>();
     private long pendingBytes;
     private @Nullable Point first;
+
+    private boolean beginsAfterStart;
     /** The base after the last missing change, or null if none is missing. */
     private @Nullable Point completeFrom;
     /** The last point that was replayed. Timelines can overlap. */
@@ -95,6 +97,11 @@ public final class ChangeFeed {
         return Objects.requireNonNull(first);
     }
 
+    /** Returns true if the backup begins after the requested start, so that an earlier start finds nothing more. */
+    public boolean beginsAfterStart() {
+        return beginsAfterStart;
+    }
+
     /** Throws if the backup lacks some of the time after the start. */
     public void requireComplete() throws IOException {
         if (completeFrom != null) {
@@ -111,7 +118,10 @@ public final class ChangeFeed {
                 warnings.accept("the backup lacks the changes between " + reached + " and " + base);
             }
         }
-        first = first == null ? base : first;
+        if (first == null) {
+            first = base;
+            beginsAfterStart = since.compare(base) > 0;
+        }
         reached = reached == null ? base : reached.orLater(base);
     }
 

@@ -98,6 +98,11 @@ final class BackupHistory {
         }
         Point end = plans.getLast().point();
         messages.println("searched the backup from " + feed.first() + " to " + end);
+        if (feed.beginsAfterStart()) {
+            messages.println("the backup begins at " + feed.first() + ", and has no earlier changes");
+        } else if (given.number(SINCE_REVISION) == 0 && given.text(NET_OF).isEmpty()) {
+            messages.println("to look further back, raise --since");
+        }
         return end;
     }
 

@@ -77,6 +77,10 @@ class KeyHistoryIT {
                     .singleElement()
                     .asString()
                     .contains("\"user\":\"bob\"", "\"prev_kv\"");
+            CommandResult absent = ctl(node, "root", "history", "/absent").expectSuccess();
+            assertThat(absent.text() + absent.errors())
+                    .contains("the backup begins at")
+                    .doesNotContain("raise --since");
             assertThat(ctl(node, "bob", "history", "/app/leased").toString())
                     .startsWith("exit code 1")
                     .contains("permission denied");

@@ -81,7 +81,7 @@ public final class HistoryCommand {
         }
         if (isEmpty) {
             String hint = run.flags().on("prefix") ? "" : "; for the keys under a prefix, add --prefix";
-            run.out().println("no changes in this time; to look further back, raise --since" + hint);
+            run.out().println("no changes in this time" + hint);
         }
     }
 
