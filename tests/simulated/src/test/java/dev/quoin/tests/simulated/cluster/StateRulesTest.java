@@ -93,7 +93,7 @@ class StateRulesTest {
     void peerVersionEndpointIdentifiesQuoin() {
         assertThat(page("/version"))
                 .contains("\"etcdserver\":\"3.7.1\"")
-                .contains("\"quoin\":{\"rules\":1,\"formats\":4}");
+                .contains("\"quoin\":{\"rules\":1,\"formats\":5}");
     }
 
     private StatusResponse status() throws Exception {
