@@ -119,7 +119,8 @@ final class MemberRules {
                         + micros(pauses.getMaxMicros()) + ". It used "
                         + number(vitals.getCpuMillis() / 10.0 / Slice.seconds(minute))
                         + "% of a CPU, was throttled for " + Display.millis((double) vitals.getThrottledMillis())
-                        + ", and collected garbage for " + Display.millis((double) vitals.getGcMillis()) + ".";
+                        + " (summed over all CPUs), and collected garbage for "
+                        + Display.millis((double) vitals.getGcMillis()) + ".";
         double severity = (double) pauses.getSlowMicros() + 1000.0 * vitals.getThrottledMillis();
         boolean isCollecting = vitals.getGcMillis() * 1000 >= pauses.getSlowMicros() * 3 / 4
                 && vitals.getGcMillis() >= THROTTLED_SHARE * minute.getDurationMillis();
