@@ -8,7 +8,7 @@ import java.util.function.LongPredicate;
 /**
  * Remembers to whom this member has granted leases. The store does not record that. Thread-safe.
  *
- * <p>Beyond {@link #CAPACITY} leases, this keeps a sample by the hash of the ID, in which each lease stands for
+ * <p>Beyond {@link #CAPACITY} leases, this keeps a sample by the hash of the ID, in which each lease represents
  * several. A client that leaks leases therefore keeps its share of the sample, however many leases others hold.
  */
 final class LeaseOwners {
@@ -27,7 +27,7 @@ final class LeaseOwners {
     @GuardedBy("this")
     private int level;
 
-    /** A lease that stands for 2^level leases of its owner. */
+    /** A lease that represents 2^level leases of its owner. */
     record Sample(CostKey owner, int level) {}
 
     /** The leases at one time. Counting consumes it. */

@@ -31,7 +31,7 @@ final class PrefixSizes {
 
     private static final class Node {
         final byte[] name;
-        /** True if the node stands for one key, and not for all keys that begin with its name. */
+        /** True if the node represents one key, and not for all keys that begin with its name. */
         final boolean isKey;
 
         long keys;

@@ -19,7 +19,7 @@ final class Generations {
     /** The layout of a store that has only the flat part. */
     static final Generations NONE = new Generations(new long[0], Long.MAX_VALUE, false);
 
-    /** The index that stands for the flat part. */
+    /** The index that represents the flat part. */
     static final int FLAT = -1;
 
     /** No {@link HistoryKey} begins with these bytes, and all sort after them. */

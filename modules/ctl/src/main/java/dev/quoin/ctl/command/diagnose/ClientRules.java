@@ -23,7 +23,7 @@ final class ClientRules {
     private static final double PEER_FACTOR = 5;
     private static final double SPIKE_FACTOR = 3;
     private static final double LEAK_FACTOR = 1.5;
-    /** With fewer clients, the median says nothing about what is normal. */
+    /** With fewer clients, the median does not show the normal load. */
     private static final int MIN_CLIENTS = 4;
 
     private static final int MIN_STEADY_MINUTES = 10;
