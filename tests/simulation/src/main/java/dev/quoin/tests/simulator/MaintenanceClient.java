@@ -3,8 +3,12 @@ package dev.quoin.tests.simulator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.quota.LimitRemoveRequest;
+import dev.quoin.protocol.quota.LimitRule;
+import dev.quoin.protocol.quota.LimitSetRequest;
 import dev.quoin.protocol.quota.QuotaRemoveRequest;
 import dev.quoin.protocol.quota.QuotaRule;
+import dev.quoin.protocol.quota.UsageRequest;
 import dev.quoin.protocol.reflection.ServerReflectionRequest;
 import dev.quoin.protocol.rpc.AlarmMember;
 import dev.quoin.protocol.rpc.AlarmRequest;
@@ -70,13 +74,14 @@ final class MaintenanceClient extends Client {
 
     private void restrict(ClusterMember member) {
         ByteString prefix = ByteString.copyFromUtf8(oneOf("k", "kb", "m"));
-        switch (random.nextInt(4)) {
+        switch (random.nextInt(5)) {
             case 0 -> send(member, EtcdMethods.MAINTENANCE_ALARM, raise(oneOf(AlarmType.NOSPACE, AlarmType.CORRUPT)));
             case 1 ->
                 send(
                         member,
                         EtcdMethods.QUOTAS_REMOVE,
                         QuotaRemoveRequest.newBuilder().setPrefix(prefix));
+            case 2 -> limitClient(member);
             default ->
                 send(
                         member,
@@ -86,6 +91,23 @@ final class MaintenanceClient extends Client {
                                 .setMaxKeys(random.nextInt(KeyClient.KEYS))
                                 .setMaxBytes(oneOf(0, 500, 5000))
                                 .setMaxWritesPerSecond(oneOf(0, 0, 50)));
+        }
+    }
+
+    /** Changes the limit of an address that no client has, because the checks expect every client to progress. */
+    private void limitClient(ClusterMember member) {
+        String address = "192.0.2.1";
+        if (random.nextBoolean()) {
+            send(
+                    member,
+                    EtcdMethods.QUOTAS_REMOVE_LIMIT,
+                    LimitRemoveRequest.newBuilder().setClient(address));
+        } else {
+            LimitRule.Builder rule = LimitRule.newBuilder().setClient(address).setMaxReadsPerSecond(oneOf(1, 50));
+            send(
+                    member,
+                    EtcdMethods.QUOTAS_SET_LIMIT,
+                    LimitSetRequest.newBuilder().setRule(rule));
         }
     }
 
@@ -112,6 +134,7 @@ final class MaintenanceClient extends Client {
                 EtcdMethods.MAINTENANCE_HASH,
                 EtcdMethods.MAINTENANCE_DOWNGRADE,
                 EtcdMethods.QUOTAS_LIST,
+                EtcdMethods.QUOTAS_USAGE,
                 EtcdMethods.WATCHERS_LIST,
                 EtcdMethods.COSTS_LIST,
                 EtcdMethods.RECORDER_RECORD,
@@ -125,6 +148,8 @@ final class MaintenanceClient extends Client {
             downgrade.setActionValue(random.nextInt(3)).setVersion("3.6");
         } else if (request instanceof ServerReflectionRequest.Builder reflection) {
             reflection.setListServices("");
+        } else if (request instanceof UsageRequest.Builder usage) {
+            usage.setLimit(10);
         }
         send(member, method, request);
     }

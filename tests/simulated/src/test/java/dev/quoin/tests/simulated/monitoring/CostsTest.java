@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.membership.ClusterOptions;
+import dev.quoin.protocol.cost.CostListRequest;
 import dev.quoin.protocol.cost.CostListResponse;
 import dev.quoin.protocol.cost.CostMinute;
 import dev.quoin.protocol.cost.CostRow;
@@ -175,6 +176,29 @@ class CostsTest {
                 .contains("/new/")
                 .doesNotContain("/old/");
         assertThat(list(member, "max_age_millis: 60000").getMinutesCount()).isEqualTo(2);
+    }
+
+    @Test
+    void selectsTheGroupingAndTheMinutes() throws IOException {
+        start();
+        for (int minute = 0; minute < 5; minute++) {
+            member.put("/app/key", "v").response();
+            cluster.run(Duration.ofMinutes(1));
+        }
+        CostListRequest request = CostListRequest.newBuilder()
+                .setBy(CostListRequest.Grouping.METHOD)
+                .setFromNumber(2)
+                .setMaxAgeMillis(Duration.ofHours(1).toMillis())
+                .build();
+
+        List<CostMinute> minutes = CostListResponse.parseFrom(
+                        member.call(EtcdMethods.COSTS_LIST, request, headers).response())
+                .getMinutesList();
+
+        assertThat(minutes.getFirst().getNumber()).isEqualTo(2);
+        assertThat(minutes.getFirst().getRowsList())
+                .extracting(CostRow::getMethod, row -> row.getPrefix().size(), CostRow::getCalls)
+                .containsExactly(tuple("Put", 0, 1L));
     }
 
     @Test
