@@ -51,7 +51,7 @@ class SeedsTest {
     @Test
     @Tag("full")
     void automaticRepairReplacesWipedMembers() {
-        SeedResult result = LongStream.rangeClosed(1, 20)
+        SeedResult result = LongStream.rangeClosed(1, 100)
                 .mapToObj(seed -> ClusterRun.run(seed, new QuoinMembers(Engine.RAFT, true), Integer.MAX_VALUE))
                 .filter(run ->
                         run.violation() != null || run.trace().stream().anyMatch(line -> line.contains("rejoins as")))
