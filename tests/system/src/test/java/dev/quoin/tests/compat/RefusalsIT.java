@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs one table of starts, joins, imports and restores on etcd and on Quoin. If etcd serves, so must Quoin, except for
- * the rows that docs/compatibility.md lists under "Refused starts". Inputs that both accept share rows, to save starts.
+ * the rows under "Refused starts" in docs/developers/protocol-differences.md. Inputs that both accept share rows, to
+ * save starts.
  */
 class RefusalsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
