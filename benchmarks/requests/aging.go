@@ -195,27 +195,37 @@ func (t *trial) restart(ctx context.Context, age int, name string) error {
 }
 
 // listAmongUncompacted lists 100 keys between deleted ones, before the last write and in the middle of the deletions.
-func (t *trial) listAmongUncompacted(ctx context.Context) (err error) {
+func (t *trial) listAmongUncompacted(ctx context.Context) error {
 	a := &t.opts.aging
 	if a.uncompacted == 0 {
 		return nil
 	}
-	k := &keyspace{member: t.member, workload: workloads[0]}
+	k, middle, err := deleteAmongSurvivors(ctx, t.member, a.uncompacted)
+	if err != nil {
+		return err
+	}
+	t.member.awaitQuiet(200*time.Millisecond, time.Minute)
+	return errors.Join(t.addCost(a.keys, "uncompacted-previous", k.lister(ctx, k.pastRevision, k.past)),
+		t.addCost(a.keys, "uncompacted-middle", k.lister(ctx, middle.pastRevision, middle.past)))
+}
+
+// deleteAmongSurvivors writes 100 keys, and then puts and deletes others between them. The past revision of middle is
+// the one after half of the deletions.
+func deleteAmongSurvivors(ctx context.Context, m *member, deleted int) (k *keyspace, middle *dataset, err error) {
+	k = &keyspace{member: m, workload: workloads[0]}
 	k.prefix = "/uncompacted/"
 	var keys []string
 	for i := range survivors {
-		keys = append(keys, fmt.Sprintf("%s-%02d", k.keyAt(i*a.uncompacted/survivors), i))
+		keys = append(keys, fmt.Sprintf("%s-%02d", k.keyAt(i*deleted/survivors), i))
 	}
 	if k.current, _, err = k.put(ctx, keys); err != nil {
-		return err
+		return nil, nil, err
 	}
-	var lists []func() error
-	for _, count := range []int{a.uncompacted / 2, a.uncompacted - a.uncompacted/2} {
-		if err := cmp.Or(k.churn(ctx, count), k.advance(ctx)); err != nil {
-			return err
-		}
-		lists = append(lists, k.lister(ctx, k.pastRevision, k.past))
+	if err := cmp.Or(k.churn(ctx, deleted/2), k.advance(ctx)); err != nil {
+		return nil, nil, err
 	}
-	t.member.awaitQuiet(200*time.Millisecond, time.Minute)
-	return errors.Join(t.addCost(a.keys, "uncompacted-previous", lists[1]), t.addCost(a.keys, "uncompacted-middle", lists[0]))
+	middle = &dataset{past: k.past, pastRevision: k.pastRevision}
+	err = cmp.Or(k.churn(ctx, deleted-deleted/2), k.advance(ctx))
+	middle.current = k.current
+	return k, middle, err
 }

@@ -84,7 +84,7 @@ func requestLock(ctx context.Context, k *keyspace) (func() error, error) {
 	request := &pb.TxnRequest{
 		Compare: []*pb.Compare{{Key: own, Target: pb.Compare_CREATE, Result: pb.Compare_GREATER,
 			TargetUnion: &pb.Compare_CreateRevision{}}},
-		Success: []*pb.RequestOp{putOp(&pb.PutRequest{Key: own}), {Request: &pb.RequestOp_RequestRange{RequestRange: owner}}},
+		Success: []*pb.RequestOp{putOp(&pb.PutRequest{Key: own}), rangeOp(owner)},
 	}
 	return func() error {
 		response := &pb.TxnResponse{}

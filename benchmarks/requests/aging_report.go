@@ -94,11 +94,7 @@ func (r *agingReport) print(workload string) {
 // save writes the files. It runs after each measurement, so that an interrupted run keeps its figures.
 func (r *agingReport) save() error {
 	if file := r.options.jsonFile; file != "" {
-		text, err := json.MarshalIndent(r, "", " ")
-		if err == nil {
-			err = os.WriteFile(file, append(text, '\n'), 0o644)
-		}
-		if err != nil {
+		if err := writeJSON(file, r); err != nil {
 			return err
 		}
 	}
@@ -106,6 +102,14 @@ func (r *agingReport) save() error {
 		return os.WriteFile(file, r.plot(), 0o644)
 	}
 	return nil
+}
+
+func writeJSON(file string, report any) error {
+	text, err := json.MarshalIndent(report, "", " ")
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, append(text, '\n'), 0o644)
 }
 
 const (

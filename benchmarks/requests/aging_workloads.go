@@ -188,7 +188,7 @@ func (k *keyspace) awaitExpiry(ctx context.Context) error {
 		if err := k.member.admin.call(ctx, "LeaseLeases", &pb.LeaseLeasesRequest{}, response); err != nil {
 			return fmt.Errorf("waiting for leases to expire: %w", err)
 		}
-		if len(response.Leases) == 0 {
+		if len(response.Leases) == k.member.otherLeases {
 			return nil
 		}
 		time.Sleep(250 * time.Millisecond)

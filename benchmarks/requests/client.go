@@ -8,6 +8,8 @@ import (
 	"io"
 	"math"
 	"net/http"
+	"sync/atomic"
+	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
@@ -21,6 +23,8 @@ type client struct {
 	grpc           *grpc.ClientConn
 	http           *http.Transport
 	address, token string
+	// waited is the total time in calls, in nanoseconds. It excludes the decoding and checking of responses.
+	waited atomic.Int64
 }
 
 // A stream returns the next encoded response of a call, or io.EOF. The call ends with its context.
@@ -85,7 +89,17 @@ func (c *client) decode(encoded []byte, response proto.Message) error {
 }
 
 func (c *client) open(ctx context.Context, name string, request proto.Message) (stream, error) {
-	m := methods[name]
+	defer c.addWait(time.Now())
+	next, err := c.start(ctx, methods[name], request)
+	return func() ([]byte, error) {
+		defer c.addWait(time.Now())
+		return next()
+	}, err
+}
+
+func (c *client) addWait(since time.Time) { c.waited.Add(int64(time.Since(since))) }
+
+func (c *client) start(ctx context.Context, m *method, request proto.Message) (stream, error) {
 	m.sent.Store(true)
 	if c.http != nil {
 		return c.post(ctx, m, request)

@@ -24,11 +24,29 @@ type crowd struct {
 	size   int
 	all    []*client
 	err    error
+	// variant distinguishes the next burst from others with the same name.
+	variant string
+	// meter measures each burst, unless it is nil.
+	meter *meter
+	// sequential makes the clients take turns in each burst.
+	sequential bool
 }
 
-// bySize chooses a value for a crowd of 1, 50 or 1,000 clients.
+// bySize chooses a value for a crowd of 1, up to 50, or more clients.
 func (c *crowd) bySize(one, fifty, thousand int) int {
-	return map[int]int{1: one, 50: fifty, 1000: thousand}[c.size]
+	switch {
+	case c.size == 1:
+		return one
+	case c.size <= 50:
+		return fifty
+	}
+	return thousand
+}
+
+// with names the variant of the next burst.
+func (c *crowd) with(variant string) *crowd {
+	c.variant = variant
+	return c
 }
 
 func (c *crowd) key(i int) []byte { return fmt.Appendf(nil, "%s%04d", c.prefix, i) }
@@ -38,10 +56,20 @@ func (c *crowd) burst(name string, step func(i int, own *client) error) {
 	if c.err != nil {
 		return
 	}
+	if c.variant != "" {
+		name, c.variant = name+", "+c.variant, ""
+	}
+	if c.meter != nil {
+		defer c.meter.begin(name, c.size)()
+	}
 	failures := make([]error, c.size)
 	start := make(chan struct{})
 	var running sync.WaitGroup
 	for i, own := range c.all {
+		if c.sequential {
+			failures[i] = step(i, own)
+			continue
+		}
 		running.Go(func() {
 			<-start
 			failures[i] = step(i, own)
@@ -114,12 +142,20 @@ func (c *crowd) fail(err error) { c.err = cmp.Or(c.err, err) }
 // dataset loads keys with random values, once for each member. It returns nil after a failure.
 func (c *crowd) dataset(keys, valueBytes int) *dataset {
 	prefix := fmt.Sprintf("/data/%dx%d/", keys, valueBytes)
-	if c.member.datasets[prefix] == nil && c.err == nil {
-		c.member.datasets[prefix], c.err = load(c.ctx, c.member.admin, keys, func(i int, version int64) ([]byte, []byte) {
-			return fmt.Appendf(nil, "%s%06d", prefix, i), randomValue(2*i+int(version), valueBytes)
-		})
+	return c.loadOnce(prefix, func() (*dataset, error) { return c.load(prefix, keys, valueBytes) })
+}
+
+func (c *crowd) loadOnce(name string, load func() (*dataset, error)) *dataset {
+	if c.member.datasets[name] == nil && c.err == nil {
+		c.member.datasets[name], c.err = load()
 	}
-	return c.member.datasets[prefix]
+	return c.member.datasets[name]
+}
+
+func (c *crowd) load(prefix string, keys, valueBytes int) (*dataset, error) {
+	return load(c.ctx, c.member.admin, keys, func(i int, version int64) ([]byte, []byte) {
+		return fmt.Appendf(nil, "%s%06d", prefix, i), randomValue(2*i+int(version), valueBytes)
+	})
 }
 
 var randomBytes = func() []byte {

@@ -119,10 +119,8 @@ func compareCrowds(ctx context.Context, opts *options) (bool, error) {
 	}
 	fmt.Printf("%d cases with seed %d: %d served, %d served by neither store, %d failed.\n",
 		served+byNeither+worse, opts.seed, served, byNeither, worse)
-	for name, m := range methods {
-		if served+byNeither+worse == total && !m.sent.Load() {
-			return false, fmt.Errorf("no case sent %s", name)
-		}
+	if served+byNeither+worse == total {
+		return worse == 0, checkAllSent()
 	}
 	return worse == 0, nil
 }

@@ -80,6 +80,10 @@ func putOp(put *pb.PutRequest) *pb.RequestOp {
 	return &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: put}}
 }
 
+func rangeOp(read *pb.RangeRequest) *pb.RequestOp {
+	return &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: read}}
+}
+
 func (q query) checkEncoded(c *client, encoded []byte) error {
 	if q.method == "Range" {
 		response := &pb.RangeResponse{}

@@ -1,5 +1,5 @@
-// Command requests compares Quoin with etcd on generated requests. See "Crowds", "Range shapes" and "Aging"
-// in benchmarks/README.md.
+// Command requests compares Quoin with etcd on generated requests. See "Crowds", "Range shapes", "Methods" and
+// "Aging" in benchmarks/README.md.
 package main
 
 import (
@@ -20,12 +20,13 @@ const (
 func main() {
 	log.SetFlags(0)
 	commands := map[string]func(context.Context, *options) (passed bool, err error){
-		"aging":  compareAging,
-		"crowds": compareCrowds,
-		"ranges": compareRanges,
+		"aging":   compareAging,
+		"crowds":  compareCrowds,
+		"methods": compareMethods,
+		"ranges":  compareRanges,
 	}
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
-		log.Print("run benchmarks/bench aging, benchmarks/bench crowds or benchmarks/bench ranges")
+		log.Print("run benchmarks/bench with aging, crowds, methods or ranges")
 		os.Exit(exitIncomplete)
 	}
 	log.SetPrefix(os.Args[1] + ": ")

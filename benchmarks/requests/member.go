@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -20,6 +21,7 @@ const readyTimeout = 3 * time.Minute
 
 // A member is a cluster of one process on loopback, with its clients and the data that they have loaded.
 type member struct {
+	program                             string
 	address, peerURL, directory, cgroup string
 	flags                               []string
 	process                             *os.Process
@@ -27,6 +29,8 @@ type member struct {
 	admin                               *client
 	clients                             map[string][]*client
 	datasets                            map[string]*dataset
+	// These are the numbers of leases, users and roles that belong to no case.
+	otherLeases, otherUsers, otherRoles int
 }
 
 // startMember starts a program in an empty directory. A limit of 0 MiB means none.
@@ -62,6 +66,7 @@ func (m *member) start(ctx context.Context, opts *options, program string, limit
 
 // launch starts a program on the member's directory and addresses, and waits until it serves.
 func (m *member) launch(ctx context.Context, opts *options, program string) error {
+	m.program = program
 	words := append([]string{program}, m.flags...)
 	if m.cgroup != "" {
 		words = append([]string{"sh", "-c", `echo $$ >"$0/cgroup.procs" && exec "$@"`, m.cgroup}, words...)
@@ -97,9 +102,28 @@ func (m *member) launch(ctx context.Context, opts *options, program string) erro
 	return nil
 }
 
+// triedPorts counts the tried ports of BENCH_PORTS, so that members that start together get different ones.
+var triedPorts atomic.Int64
+
+func listenOnFreePort() (listener net.Listener, err error) {
+	var first, last int64
+	if ports := os.Getenv("BENCH_PORTS"); ports != "" {
+		if _, err := fmt.Sscanf(ports, "%d-%d", &first, &last); err != nil || first < 1 || last < first {
+			return nil, fmt.Errorf("BENCH_PORTS must be FIRST-LAST, not %q", ports)
+		}
+	}
+	for range last - first + 1 {
+		port := first + triedPorts.Add(1)%(last-first+1)
+		if listener, err = net.Listen("tcp", fmt.Sprint("127.0.0.1:", port)); err == nil {
+			break
+		}
+	}
+	return listener, err
+}
+
 func freeAddresses() (addresses [2]string, err error) {
 	for i := range addresses {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
+		listener, err := listenOnFreePort()
 		if err != nil {
 			return addresses, err
 		}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"sync/atomic"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -37,3 +38,13 @@ var methods = func() map[string]*method {
 	}
 	return all
 }()
+
+// checkAllSent returns an error if an RPC was never sent.
+func checkAllSent() error {
+	for name, m := range methods {
+		if !m.sent.Load() {
+			return fmt.Errorf("no case sent %s", name)
+		}
+	}
+	return nil
+}

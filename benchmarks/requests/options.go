@@ -13,6 +13,7 @@ import (
 
 type options struct {
 	quoin, etcd, workDir, logDir, store       string
+	jsonFile                                  string
 	filter, skip                              *regexp.Regexp
 	seed                                      uint64
 	strength, sample, megabytes, keys, rounds int
@@ -33,6 +34,8 @@ func parseOptions(command string, arguments []string) (*options, error) {
 	flags.StringVar(&o.logDir, "logs", "", "`directory` in which to keep the logs of the members")
 	if command != "aging" {
 		flags.StringVar(&o.etcd, "etcd", "etcd", "the `program` to compare with, etcd 3.7 or later")
+	}
+	if command == "crowds" || command == "ranges" {
 		flags.Uint64Var(&o.seed, "seed", 1, "seed for the choice of cases")
 		flags.IntVar(&o.strength, "strength", 0,
 			"cover all combinations of this `number` of range options, up to 7 (default 2; 3 for ranges up to 1,000 MB)")
@@ -44,6 +47,10 @@ func parseOptions(command string, arguments []string) (*options, error) {
 		flags.IntVar(&o.sample, "sample", 0, "run only this `number` of random cases")
 		flags.DurationVar(&o.deadline, "deadline", time.Minute, "deadline for all requests of a case")
 		flags.DurationVar(&o.stopAfter, "stop-after", 0, "begin no further case after this time")
+	case "methods":
+		flags.StringVar(&o.jsonFile, "json", "", "`file` in which to save the rows")
+		flags.IntVar(&o.megabytes, "megabytes", 50, "total size of the pods in the large store")
+		flags.IntVar(&o.rounds, "rounds", 3, "least `number` of measurements of each case, whose median counts")
 	case "ranges":
 		flags.StringVar(&o.store, "store", o.store, "`contents` of the store: pods, deletions or similar")
 		flags.IntVar(&o.keys, "keys", 0, "`number` of deleted keys (default 200000) or of similar values (default 5000)")

@@ -19,7 +19,7 @@ var adminScenarios = []scenario{
 	{"status", status},
 	{"hash", hash},
 	{"snapshot", snapshot},
-	{"defragment", func(c *crowd) { c.send("Defragment", same(&pb.DefragmentRequest{})) }},
+	{"defragment", defragment},
 	{"membership", membership},
 	{"users-and-roles", usersAndRoles},
 	{"login", login},
@@ -56,6 +56,8 @@ func snapshot(c *crowd) {
 		return expect(bytes.HasSuffix(file, sum[:]), "the snapshot has a wrong SHA-256")
 	})
 }
+
+func defragment(c *crowd) { c.send("Defragment", same(&pb.DefragmentRequest{})) }
 
 // membership sends requests that leave the cluster unchanged.
 func membership(c *crowd) {
@@ -97,9 +99,9 @@ func usersAndRoles(c *crowd) {
 	ask(c, "RoleGet", func(i int) proto.Message { return &pb.AuthRoleGetRequest{Role: name(i)} },
 		func(_ int, r *pb.AuthRoleGetResponse) bool { return len(r.Perm) == 1 })
 	askSame(c, "UserList", &pb.AuthUserListRequest{},
-		func(r *pb.AuthUserListResponse) bool { return len(r.Users) == c.size })
+		func(r *pb.AuthUserListResponse) bool { return len(r.Users) == c.size+c.member.otherUsers })
 	askSame(c, "RoleList", &pb.AuthRoleListRequest{},
-		func(r *pb.AuthRoleListResponse) bool { return len(r.Roles) == c.size })
+		func(r *pb.AuthRoleListResponse) bool { return len(r.Roles) == c.size+c.member.otherRoles })
 	c.send("UserRevokeRole", func(i int) proto.Message { return &pb.AuthUserRevokeRoleRequest{Name: name(i), Role: name(i)} })
 	c.send("RoleRevokePermission", func(i int) proto.Message {
 		return &pb.AuthRoleRevokePermissionRequest{Role: name(i), Key: c.key(i)}
@@ -108,13 +110,18 @@ func usersAndRoles(c *crowd) {
 	c.send("RoleDelete", func(i int) proto.Message { return &pb.AuthRoleDeleteRequest{Role: name(i)} })
 }
 
-// login lets each client log in and put a key. Crowds get cheaper hashes, because 1,000 default ones take a minute.
-func login(c *crowd) {
-	hashed := c.hashedPassword(c.bySize(bcrypt.DefaultCost, 8, bcrypt.MinCost))
+// enableAuth adds the user root, whose password has a bcrypt cost.
+func (c *crowd) enableAuth(cost int) {
+	hashed := c.hashedPassword(cost)
 	c.admin("UserAdd", &pb.AuthUserAddRequest{Name: "root", Password: password}, nil)
 	c.admin("UserChangePassword", &pb.AuthUserChangePasswordRequest{Name: "root", HashedPassword: hashed}, nil)
 	c.admin("UserGrantRole", &pb.AuthUserGrantRoleRequest{User: "root", Role: "root"}, nil)
 	c.admin("AuthEnable", &pb.AuthEnableRequest{}, nil)
+}
+
+// login lets each client log in and put a key. Crowds get cheaper hashes, because 1,000 default ones take a minute.
+func login(c *crowd) {
+	c.enableAuth(c.bySize(bcrypt.DefaultCost, 8, bcrypt.MinCost))
 	ask(c, "Authenticate", same(&pb.AuthenticateRequest{Name: "root", Password: password}),
 		func(i int, r *pb.AuthenticateResponse) bool {
 			c.all[i].token = r.Token

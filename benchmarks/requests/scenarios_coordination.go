@@ -48,19 +48,19 @@ func watch(c *crowd, events, size int, fromHistory bool) {
 		return cmp.Or(err, decodeEvents(own, encoded).err)
 	}
 	var writing sync.WaitGroup
+	// The clients must read during the writes, or they would count as stalled.
+	startWriting := sync.OnceFunc(func() { writing.Go(write) })
 	if fromHistory {
 		write()
 	} else {
-		c.burst("Watch", open)
-		// The clients must read during the writes, or they would count as stalled.
-		writing.Go(write)
+		c.with("create").burst("Watch", open)
 	}
 	var decoded memo[eventBatch]
-	c.burst("Watch", func(i int, own *client) error {
-		if fromHistory {
-			if err := open(i, own); err != nil {
-				return err
-			}
+	c.with("events").burst("Watch", func(i int, own *client) error {
+		if !fromHistory {
+			startWriting()
+		} else if err := open(i, own); err != nil {
+			return err
 		}
 		var kvs []*mvccpb.KeyValue
 		for len(kvs) < events {
@@ -127,7 +127,7 @@ func leases(c *crowd) {
 			return len(r.Keys) == 1 && bytes.Equal(r.Keys[0], c.key(i))
 		})
 	askSame(c, "LeaseLeases", &pb.LeaseLeasesRequest{},
-		func(r *pb.LeaseLeasesResponse) bool { return len(r.Leases) == c.size })
+		func(r *pb.LeaseLeasesResponse) bool { return len(r.Leases) == c.size+c.member.otherLeases })
 	c.renewLeases(ids)
 }
 
@@ -159,11 +159,16 @@ func elect(c *crowd) {
 			return r.Leader.GetLease() == ids[i]
 		})
 	c.send("Proclaim", func(i int) proto.Message { return &election.ProclaimRequest{Leader: leaders[i], Value: c.key(i)} })
+	askForLeader(c)
+	c.send("Resign", func(i int) proto.Message { return &election.ResignRequest{Leader: leaders[i]} })
+}
+
+// askForLeader expects that the first key is both the name of an election and its leader's value.
+func askForLeader(c *crowd) {
 	for _, method := range []string{"Leader", "Observe"} {
 		ask(c, method, same(&election.LeaderRequest{Name: c.key(0)}),
 			func(_ int, r *election.LeaderResponse) bool { return bytes.Equal(r.Kv.GetValue(), c.key(0)) })
 	}
-	c.send("Resign", func(i int) proto.Message { return &election.ResignRequest{Leader: leaders[i]} })
 }
 
 // leasesBesideLists renews 50 leases over gRPC, as often as etcd's client does, while the crowd lists for two TTLs.

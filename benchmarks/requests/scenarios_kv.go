@@ -20,7 +20,7 @@ func readScenarios(opts *options) []scenario {
 		scenario{"get", func(c *crowd) { get(c, 100) }},
 		scenario{"get-large", func(c *crowd) { get(c, c.largeValue()) }},
 		scenario{"list-large", func(c *crowd) { c.list(shape{}, c.dataset(4000, 10_000), c.bySize(4000, 400, 30)) }},
-		scenario{"list-stream", rangeStream})
+		scenario{"list-stream", func(c *crowd) { rangeStream(c, c.listed()) }})
 }
 
 var writeScenarios = []scenario{
@@ -56,8 +56,7 @@ func get(c *crowd, size int) {
 	}
 }
 
-func rangeStream(c *crowd) {
-	d := c.listed()
+func rangeStream(c *crowd, d *dataset) {
 	if d == nil {
 		return
 	}
@@ -74,7 +73,7 @@ func rangeStream(c *crowd) {
 
 func putAndDelete(c *crowd, size int) {
 	c.send("Put", func(i int) proto.Message { return &pb.PutRequest{Key: c.key(i), Value: randomValue(i, size)} })
-	ask(c, "Put",
+	ask(c.with("prev_kv"), "Put",
 		func(i int) proto.Message { return &pb.PutRequest{Key: c.key(i), Value: c.key(i), PrevKv: true} },
 		func(i int, r *pb.PutResponse) bool { return bytes.Equal(r.PrevKv.GetValue(), randomValue(i, size)) })
 	ask(c, "DeleteRange",
@@ -89,11 +88,11 @@ func guardedUpdates(c *crowd) {
 		return &pb.TxnRequest{
 			Compare: []*pb.Compare{{Key: c.key(i), Target: pb.Compare_MOD, TargetUnion: &pb.Compare_ModRevision{}}},
 			Success: []*pb.RequestOp{putOp(&pb.PutRequest{Key: c.key(i), Value: randomValue(i, size)})},
-			Failure: []*pb.RequestOp{{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: c.key(i)}}}},
+			Failure: []*pb.RequestOp{rangeOp(&pb.RangeRequest{Key: c.key(i)})},
 		}
 	}
 	ask(c, "Txn", update, func(_ int, r *pb.TxnResponse) bool { return r.Succeeded })
-	ask(c, "Txn", update, func(i int, r *pb.TxnResponse) bool {
+	ask(c.with("conflict"), "Txn", update, func(i int, r *pb.TxnResponse) bool {
 		return len(r.Responses) == 1 && hasValues(r.Responses[0].GetResponseRange().GetKvs(), 1, i, size)
 	})
 }

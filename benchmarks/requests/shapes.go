@@ -148,7 +148,6 @@ func (s shape) query(d *dataset, keys int) query {
 
 // inTxn returns the query as the first operation of a transaction.
 func (q query) inTxn(others ...*pb.RequestOp) query {
-	first := &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: q.RangeRequest}}
-	q.method, q.request = "Txn", &pb.TxnRequest{Success: append([]*pb.RequestOp{first}, others...)}
+	q.method, q.request = "Txn", &pb.TxnRequest{Success: append([]*pb.RequestOp{rangeOp(q.RangeRequest)}, others...)}
 	return q
 }

@@ -55,6 +55,7 @@ import picocli.CommandLine.Spec;
             "  streams        Checks that new authenticated streams get a response.",
             "  crowds         Checks that Quoin serves the bursts that etcd serves.",
             "  ranges         Compares the CPU time of each range shape with etcd.",
+            "  methods        Ranks the cost of every RPC and command against etcd.",
             "  aging          Measures the cost of requests as a store ages.",
             "  mixed          Compares clusters of etcd and Quoin members.",
             "  shared-log     Compares Raft with a log in PostgreSQL.",
