@@ -8,10 +8,19 @@ import org.jspecify.annotations.Nullable;
  * since the last compaction. A {@link RecentScan} must first read the revision log after the revision. Neither length
  * is known, so the merge begins, and reads the log at a fraction of its own cost. If the log ends first, a
  * {@link RecentScan} takes over.
+ *
+ * <p>Each key that the merge passes without a result earns further rows of the log, of about the same cost. They are
+ * read only once they are likely to reach the end of the log. A scan of live keys, or of a revision that is very old,
+ * therefore does not pay for them, and no scan costs much more than twice the cheaper way.
  */
 final class HistoryScan implements KeyScan {
     /** The number of keys that the merge passes in the history table between two turns in the log. */
     private static final int KEYS_PER_TURN = 64;
+
+    private static final int ROWS_PER_TURN = 16;
+
+    /** The number of log rows that cost as much to skip as a deleted key in the history table. */
+    private static final int ROWS_PER_DELETED_KEY = 4;
 
     private final StoreView view;
     private final KeyRange range;
@@ -21,6 +30,11 @@ final class HistoryScan implements KeyScan {
     private final ChangedKeys changed;
     private KeyScan scan;
     private long passed;
+
+    /** True if the merge has already passed a key in its search for the next record. */
+    private boolean isSearching;
+
+    private long earnedRows;
 
     /** The first key that the merge has not visited, if it has ended early. */
     private byte @Nullable [] stoppedAt;
@@ -32,7 +46,7 @@ final class HistoryScan implements KeyScan {
         this.descending = descending;
         this.once = once;
         changed = new ChangedKeys(view, range, revision);
-        scan = changed.advance() ? recent(range) : merge();
+        scan = readLog() ? recent(range) : merge();
     }
 
     private KeyScan merge() {
@@ -44,10 +58,19 @@ final class HistoryScan implements KeyScan {
     }
 
     private boolean mayVisit(byte[] key) {
-        if (++passed % view.tuning().chunkRows(KEYS_PER_TURN) == 0 && changed.advance()) {
+        earnedRows += isSearching ? ROWS_PER_DELETED_KEY : 0;
+        isSearching = true;
+        if (++passed % view.tuning().chunkRows(KEYS_PER_TURN) == 0 && readLog()) {
             stoppedAt = key;
         }
         return stoppedAt == null;
+    }
+
+    /** Takes a turn in the log, and returns true if all changed keys are known. */
+    private boolean readLog() {
+        long spent = earnedRows >= changed.unreadRows() ? earnedRows : 0;
+        earnedRows -= spent;
+        return changed.advance(view.tuning().chunkRows(ROWS_PER_TURN) + spent);
     }
 
     private KeyScan recent(KeyRange part) {
@@ -61,6 +84,7 @@ final class HistoryScan implements KeyScan {
 
     @Override
     public boolean next() {
+        isSearching = false;
         if (scan.next()) {
             return true;
         }

@@ -41,6 +41,9 @@ public record LogRow(
         int previousBytes,
         int earlierDeletion,
         @Nullable DeletedPut deletedPut) {
+    /** The result of {@link #peekPrevious} for a new key. */
+    static final long CREATED = -1;
+
     private static final int DELETION = 1;
     private static final int CREATION = 2;
     private static final int DELETED_PUT = 4;
@@ -77,6 +80,21 @@ public record LogRow(
     /** Returns the revision in a row's key. */
     public static long revision(ByteBuffer rowKey) {
         return rowKey.getLong(rowKey.position());
+    }
+
+    /**
+     * Returns the revision of the superseded version in a row's value, or {@link #CREATED}. Returns 0 for a value that
+     * is too short or has unknown flags, so that the caller leaves it to {@link #read}.
+     */
+    static long peekPrevious(ByteBuffer rowValue) {
+        int at = rowValue.position();
+        int flags = rowValue.remaining() > Integer.BYTES ? rowValue.get(at) : ~ALL_FLAGS;
+        if (flags == CREATION) {
+            return CREATED;
+        }
+        boolean hasPrevious =
+                (flags & (~ALL_FLAGS | CREATION)) == 0 && rowValue.remaining() > Integer.BYTES + Long.BYTES;
+        return hasPrevious ? rowValue.getLong(at + 1 + Integer.BYTES) : 0;
     }
 
     /** Encodes the row value for a new key. */

@@ -6,6 +6,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.api.storage.StorageStats;
 import dev.quoin.api.storage.Table;
+import dev.quoin.api.storage.ValueTaker;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import java.lang.reflect.InvocationTargetException;
@@ -22,6 +23,7 @@ final class ObservedBackend implements StorageBackend {
     private Runnable afterCommit = () -> {};
     private int commits;
     private long reads;
+    private long takenValues;
     private boolean scramblesDiscarded;
 
     ObservedBackend() {
@@ -56,9 +58,20 @@ final class ObservedBackend implements StorageBackend {
         return reads;
     }
 
+    /** Returns the number of values that {@link Cursor#nextValues} has passed on. */
+    long takenValues() {
+        return takenValues;
+    }
+
     private <T> T counted(Class<T> type, T target) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, args) -> {
             reads++;
+            if (args != null && args[0] instanceof ValueTaker taker) {
+                args[0] = (ValueTaker) value -> {
+                    takenValues++;
+                    return taker.take(value);
+                };
+            }
             try {
                 Object result = method.invoke(target, args);
                 return result instanceof Cursor cursor ? counted(Cursor.class, cursor) : result;

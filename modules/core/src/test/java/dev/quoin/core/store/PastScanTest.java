@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,6 +44,38 @@ class PastScanTest {
         long before = backend.reads();
         requireList(revision, expected, descending);
         assertThat(backend.reads() - before).isLessThan(2000);
+    }
+
+    /** The later keys would exceed the memory for changed keys, but none of them existed at the revision. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void laterShortLivedKeysDoNotMakeAListPassEveryDeletedKey(boolean descending) {
+        put(key(15_000) + "/kept");
+        put(key(20_000) + "/deleted");
+        churn(0, 30_000);
+        long revision = store.revision();
+        NavigableMap<String, Long> expected = new TreeMap<>(model);
+        churn(30_000, 32_000);
+        delete(key(20_000) + "/deleted");
+
+        long before = backend.reads();
+        requireList(revision, expected, descending);
+        assertThat(backend.reads() - before).isLessThan(15_000);
+    }
+
+    @Test
+    void fewDeletedKeysDoNotMakeAListReadALongLog() {
+        put(key(1000));
+        churn(0, 1000);
+        long revision = store.revision();
+        NavigableMap<String, Long> expected = new TreeMap<>(model);
+        for (int i = 0; i < 10_000; i++) {
+            put("other");
+        }
+
+        long before = backend.takenValues();
+        requireList(revision, expected, false);
+        assertThat(backend.takenValues() - before).isLessThan(500);
     }
 
     @ParameterizedTest
@@ -111,6 +144,13 @@ class PastScanTest {
         assertThat(listed)
                 .as("revision %d", revision)
                 .isEqualTo(List.copyOf((descending ? expected.descendingMap() : expected).entrySet()));
+    }
+
+    private void churn(int first, int end) {
+        for (int i = first; i < end; i++) {
+            put(key(i));
+            delete(key(i));
+        }
     }
 
     private void put(String key) {
