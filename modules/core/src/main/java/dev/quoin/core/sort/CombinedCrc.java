@@ -12,6 +12,10 @@ public final class CombinedCrc {
     private static final int POLYNOMIAL = 0x82F63B78;
 
     private static final int ONE = 1 << 31;
+    private static final long EVERY_FOURTH_BIT = 0x1111_1111_1111_1111L;
+
+    /** The usual table of a CRC: each value of the lowest byte, multiplied by x^8. {@link #FACTORS} needs it. */
+    private static final int[] REMAINDERS = remainders();
 
     /** Element [d][i] is the factor for i * 256^d bytes. */
     private static final int[][] FACTORS = factors();
@@ -48,13 +52,41 @@ public final class CombinedCrc {
     }
 
     private static int multiply(int a, int b) {
-        int product = 0;
-        int shifted = b;
-        for (int bit = 0; bit < Integer.SIZE; bit++) {
-            product ^= shifted & ((a << bit) >> 31);
-            shifted = (shifted >>> 1) ^ (POLYNOMIAL & -(shifted & 1));
+        // After the shift, the high half has the coefficients of x^0 to x^31, and the low half those of x^32 to x^63.
+        long product = carrylessProduct(Integer.toUnsignedLong(a), Integer.toUnsignedLong(b)) << 1;
+        int excess = (int) product;
+        for (int i = 0; i < Integer.BYTES; i++) {
+            excess = (excess >>> Byte.SIZE) ^ REMAINDERS[excess & 0xFF];
+        }
+        return (int) (product >>> Integer.SIZE) ^ excess;
+    }
+
+    /**
+     * Multiplies two polynomials of 32 bits with integer multiplications. Each operand is split into 4 parts that keep
+     * every fourth bit. At most 8 terms then add up in one place, so no carry reaches the next kept bit.
+     */
+    private static long carrylessProduct(long a, long b) {
+        long product = 0;
+        for (int place = 0; place < 4; place++) {
+            long sum = 0;
+            for (int i = 0; i < 4; i++) {
+                sum ^= (a & (EVERY_FOURTH_BIT << i)) * (b & (EVERY_FOURTH_BIT << ((place - i) & 3)));
+            }
+            product |= sum & (EVERY_FOURTH_BIT << place);
         }
         return product;
+    }
+
+    private static int[] remainders() {
+        int[] remainders = new int[256];
+        for (int i = 0; i < remainders.length; i++) {
+            int remainder = i;
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                remainder = (remainder >>> 1) ^ (POLYNOMIAL & -(remainder & 1));
+            }
+            remainders[i] = remainder;
+        }
+        return remainders;
     }
 
     private static int[][] factors() {

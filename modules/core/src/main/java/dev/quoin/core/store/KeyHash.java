@@ -168,8 +168,8 @@ public final class KeyHash {
                 RevisionChanges changes = new RevisionChanges(view.tuning())) {
             boolean on = rows.first();
             while (on) {
-                addBumpBefore(LogRow.revision(rows.key()));
                 on = changes.load(rows);
+                addBumpBefore(changes.revision());
                 for (Change change = changes.next(view); change != null; change = changes.next(view)) {
                     add(change, parts);
                     pollStop();

@@ -3,6 +3,7 @@ package dev.quoin.core.store;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.core.tuning.Tuning;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,13 +94,16 @@ public final class RevisionChanges implements AutoCloseable {
     public boolean load(Cursor rows) {
         runs.clear();
         rewind();
-        revision = LogRow.revision(rows.key());
+        // A backend may copy the key or the value on each call.
+        ByteBuffer key = rows.key();
+        revision = LogRow.revision(key);
         Run last = null;
         long bytes = 0;
         boolean on;
         do {
-            LogRow row = LogRow.read(rows.key(), rows.value());
-            bytes += ROW_OVERHEAD + rows.key().remaining() + rows.value().remaining();
+            ByteBuffer value = rows.value();
+            LogRow row = LogRow.read(key, value);
+            bytes += ROW_OVERHEAD + key.remaining() + value.remaining();
             boolean buffer = bytes <= bufferBytes;
             for (Change change : row.changes()) {
                 if (change.kind() != Change.Kind.LAST) {
@@ -112,9 +116,15 @@ public final class RevisionChanges implements AutoCloseable {
                 }
             }
             on = rows.next();
-        } while (on && LogRow.revision(rows.key()) == revision);
+            key = on ? rows.key() : key;
+        } while (on && LogRow.revision(key) == revision);
         runs.sort(BY_POSITION);
         return on;
+    }
+
+    /** Returns the revision that was loaded last. */
+    long revision() {
+        return revision;
     }
 
     /** Restarts the iteration at the first change. */
