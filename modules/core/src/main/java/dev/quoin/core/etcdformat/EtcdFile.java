@@ -130,14 +130,15 @@ public final class EtcdFile implements Closeable {
 
     private void rows(byte[] name, BucketCursor rows, RowReader reader) throws IOException {
         while (rows.next()) {
-            if (rows.isBucket()) {
-                throw damaged(name, rows.key(), "is a bucket, expected a value");
-            }
             read(name, rows, reader);
         }
     }
 
-    private void read(byte[] name, BucketCursor row, RowReader reader) throws BboltException {
+    /** Visits the current row of a cursor over a bucket. */
+    void read(byte[] name, BucketCursor row, RowReader reader) throws BboltException {
+        if (row.isBucket()) {
+            throw damaged(name, row.key(), "is a bucket, expected a value");
+        }
         try {
             reader.row(row.key(), row.value());
         } catch (IllegalArgumentException | WireException e) {

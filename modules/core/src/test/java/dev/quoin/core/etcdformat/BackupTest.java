@@ -3,6 +3,7 @@ package dev.quoin.core.etcdformat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.storage.Cursor;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.Table;
@@ -16,6 +17,8 @@ import dev.quoin.core.store.StoreTxn;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -25,9 +28,11 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a store survives a round trip through etcd's snapshot format. */
@@ -91,6 +96,53 @@ class BackupTest {
         try (StoreView view = restored(file).openView()) {
             assertThat(LeaseTable.find(view.backend(), 2)).isEqualTo(new LeaseTable.Row(2, 120, 0));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 32", "33, 256"})
+    void clientGetsLargerChunksOfALargeFile(int mebibytes, int chunkKibibytes) {
+        try (Backup backup = Backup.of(storeOf(mebibytes))) {
+            assertThat(backup.next().remaining()).isEqualTo(chunkKibibytes << 10);
+        }
+    }
+
+    @Test
+    void statusReadsTheFileOnce() throws Exception {
+        Path file = directory.resolve("snapshot");
+        write(storeOf(4), file);
+        AtomicLong readBytes = new AtomicLong();
+        try (FileChannel channel = FileChannel.open(file);
+                EtcdFile read = EtcdFile.open(file, counted(channel, readBytes), Backup.TRAILER)) {
+            assertThat(FileStatus.of(read).totalKeys()).isEqualTo(4);
+        }
+        assertThat(readBytes.get()).isBetween(4L << 20, 5L << 20);
+    }
+
+    private static DiskFile counted(FileChannel channel, AtomicLong readBytes) {
+        InvocationHandler handler = (_, method, args) -> switch (method.getName()) {
+            case "read" -> {
+                int bytes = channel.read((ByteBuffer) args[0], (long) args[1]);
+                readBytes.addAndGet(bytes);
+                yield bytes;
+            }
+            case "size" -> channel.size();
+            default -> null;
+        };
+        return (DiskFile)
+                Proxy.newProxyInstance(DiskFile.class.getClassLoader(), new Class<?>[] {DiskFile.class}, handler);
+    }
+
+    /** Returns a store with values of 1 MiB. */
+    private static Store storeOf(int keys) {
+        Store store = Store.open(RandomStore.backend());
+        byte[] value = new byte[1 << 20];
+        for (int i = 1; i <= keys; i++) {
+            StoreTxn txn = store.begin();
+            txn.put(Keys.ofLong(i), value, 0, value.length, 0);
+            txn.endRequest();
+            store.commit(txn, i);
+        }
+        return store;
     }
 
     static void write(Store store, Path file) throws Exception {

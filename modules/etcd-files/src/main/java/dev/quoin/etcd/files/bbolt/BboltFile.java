@@ -58,7 +58,22 @@ public final class BboltFile implements Closeable {
      * @throws BboltException if a page violates this rule; the message names the first such page
      */
     public void check() throws IOException {
-        new FileCheck(pages).run();
+        check((_, _) -> {});
+    }
+
+    /** Like {@link #check()}, and shows each row to a visitor. The rows of a bucket follow the bucket's own row. */
+    public void check(RowVisitor visitor) throws IOException {
+        new FileCheck(pages, visitor).run();
+    }
+
+    /** Receives the rows of a check. The pages after them have not been validated yet. */
+    public interface RowVisitor {
+        /**
+         * Visits the current row of a cursor, and must not move the cursor.
+         *
+         * @param depth the number of buckets around the row, without the root bucket
+         */
+        void visit(int depth, BucketCursor row);
     }
 
     @Override

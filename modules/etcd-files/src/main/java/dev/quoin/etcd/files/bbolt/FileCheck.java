@@ -9,11 +9,13 @@ import java.util.BitSet;
  */
 final class FileCheck {
     private final PageFile file;
+    private final BboltFile.RowVisitor visitor;
     private final BitSet used = new BitSet();
     private final BitSet free = new BitSet();
 
-    FileCheck(PageFile file) {
+    FileCheck(PageFile file, BboltFile.RowVisitor visitor) {
         this.file = file;
+        this.visitor = visitor;
     }
 
     void run() throws IOException {
@@ -62,6 +64,7 @@ final class FileCheck {
             }
         });
         while (rows.next()) {
+            visitor.visit(depth, rows);
             if (rows.isBucket()) {
                 walk(rows.bucket(), depth + 1);
             }
