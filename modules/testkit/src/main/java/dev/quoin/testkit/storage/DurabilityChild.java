@@ -30,7 +30,8 @@ final class DurabilityChild {
         DISK_ERRORS,
         KILL_AT_FIRST_FSYNC,
         KILL_AT_SECOND_FSYNC,
-        QUOTA
+        QUOTA,
+        DISCARD
     }
 
     private final String[] arguments;
@@ -59,6 +60,7 @@ final class DurabilityChild {
                 case CHECKPOINT -> child.checkpoint();
                 case DISK_ERRORS -> child.diskErrors();
                 case QUOTA -> child.quota();
+                case DISCARD -> child.discard();
                 case KILL_AT_FIRST_FSYNC -> child.recoverAndGetKilled(0);
                 case KILL_AT_SECOND_FSYNC -> child.recoverAndGetKilled(1);
             }
@@ -88,9 +90,7 @@ final class DurabilityChild {
             commitAndSync(3);
         }
         commitAndSync(1);
-        if (JavaCommand.provider(arguments, StorageBackendProvider.class)
-                .capabilities()
-                .contains(StorageCapability.RECLAIM)) {
+        if (canReclaim()) {
             workload.begin("reclaim()");
             backend.reclaim();
             commitAndSync(1);
@@ -102,6 +102,27 @@ final class DurabilityChild {
         workload.begin("the second open");
         backend = CrashChild.open(arguments);
         commitAndSync(1);
+    }
+
+    private boolean canReclaim() throws ReflectiveOperationException {
+        return JavaCommand.provider(arguments, StorageBackendProvider.class)
+                .capabilities()
+                .contains(StorageCapability.RECLAIM);
+    }
+
+    private void discard() throws ReflectiveOperationException {
+        DiscardScript.fill(backend);
+        backend.sync();
+        if (canReclaim()) {
+            // The range then has a final file of its own, which an engine may delete.
+            backend.reclaim();
+        }
+        DiscardScript.surround(backend);
+        workload.acknowledge(backend.sync());
+        workload.begin("discard()");
+        DiscardScript.discard(backend);
+        workload.begin("sync() of a discard");
+        sync();
     }
 
     private void largeSync() {

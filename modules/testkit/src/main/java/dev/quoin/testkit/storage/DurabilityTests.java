@@ -84,6 +84,15 @@ public interface DurabilityTests extends StorageFixture {
         explore(Scenario.CHECKPOINT);
     }
 
+    /** Crashes between a discard and the end of its sync. */
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    @Rule("A crash that loses the commit of a discard() must leave the range intact.")
+    default void lostDiscardLeavesRangeIntact() throws Exception {
+        explore(Scenario.DISCARD);
+    }
+
     /** Kills the process inside a large sync, on any operating system. The previous sync predicts the duration. */
     @Test
     @Tag("full")
@@ -126,7 +135,11 @@ public interface DurabilityTests extends StorageFixture {
             if (!checkpoint || synced > 0) {
                 try (StorageBackend backend =
                         open(copy.resolve(checkpoint ? DurabilityChild.CHECKPOINT : "store"), ONE, TWO)) {
-                    script.verify(backend, synced);
+                    if (scenario == Scenario.DISCARD) {
+                        DiscardScript.verify(backend, synced);
+                    } else {
+                        script.verify(backend, synced);
+                    }
                 }
             }
         });
