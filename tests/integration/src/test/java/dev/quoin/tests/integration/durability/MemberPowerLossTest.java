@@ -65,10 +65,12 @@ class MemberPowerLossTest {
 
     @Test
     void backupCanBeRestoredOnceItIsReported() throws Exception {
+        List<String> content = RealFiles.createBusyMember(outside.resolve("data"));
         CrashExplorer.Verifier restores = (copy, acknowledged) -> {
             if (acknowledged > 0) {
-                RealFiles.utl(RealFiles.words("backup restore --backup-url=file://@/archive --data-dir=@/data", copy));
-                assertThat(RealFiles.read(copy.resolve("data"), List.of())).containsExactly(RealFiles.VALUE);
+                RealFiles.utl(RealFiles.words(
+                        "backup restore --backup-url=file://@/archive --data-dir=@/data --bump-revision=0", copy));
+                assertThat(RealFiles.read(copy.resolve("data"), List.of())).isEqualTo(content);
             }
         };
         // Uploads never pause, so there is no moment at which all files must be durable.

@@ -1,23 +1,35 @@
 package dev.quoin.tests.integration.durability;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.api.host.Sealing;
+import dev.quoin.api.peer.MemberIdentity;
+import dev.quoin.api.storage.StorageBackendProvider;
+import dev.quoin.core.snapshot.ReplaceableBackend;
 import dev.quoin.embedded.QuoinServer;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.server.data.DurableDirectories;
+import dev.quoin.server.data.StoreHome;
+import dev.quoin.server.data.StoreOpener;
+import dev.quoin.server.host.ThreadHost;
+import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.utl.Utl;
 import dev.quoin.testkit.crash.CrashExplorer;
 import dev.quoin.tests.harness.ApiClient;
+import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Ports;
+import dev.quoin.tests.harness.TinyStructures;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -74,49 +86,79 @@ final class RealFiles {
         }
     }
 
-    static void put(QuoinServer member) {
+    /** Writes {@link #VALUE}, and returns the revision. */
+    static long put(QuoinServer member) {
         try (ApiClient client = connect(member)) {
             PutRequest request = PutRequest.newBuilder()
                     .setKey(KEY)
                     .setValue(ByteString.copyFromUtf8(VALUE))
                     .build();
-            client.call(EtcdMethods.KV_PUT, request, PutResponse.class);
+            return client.call(EtcdMethods.KV_PUT, request, PutResponse.class)
+                    .getHeader()
+                    .getRevision();
         }
     }
 
-    /** Starts a member with continuous backup, and returns it once it reports {@link #VALUE} as restorable. */
+    /** Starts a {@link BusyMember} with backup, and returns it once it reports {@link #VALUE} as restorable. */
     static QuoinServer startAndBackUp(Path dataDir, Path archive) throws IOException, InterruptedException {
         QuoinServer member = start(
-                dataDir, List.of("--transport=grpc,http", "--backup-url=file://" + archive, "--backup-interval=50ms"));
-        put(member);
-        while (!metrics(member).contains("\nquoin_backup_restorable_revision 2")) {
+                dataDir,
+                List.of(
+                        "--transport=grpc,http",
+                        "--backup-url=file://" + archive,
+                        "--backup-interval=50ms",
+                        "--backend=" + BusyMember.BACKEND));
+        assertThat(TinyStructures.generations(ports(member))).isPositive();
+        long revision = put(member);
+        while (Metrics.of(ports(member).client()).lines().stream()
+                .noneMatch(line -> line.startsWith("quoin_backup_restorable_revision " + revision))) {
             Thread.sleep(POLL_INTERVAL);
         }
         return member;
     }
 
-    private static String metrics(QuoinServer member) throws IOException {
-        try (InputStream page = member.clientUrl().resolve("/metrics").toURL().openStream()) {
-            return new String(page.readAllBytes(), UTF_8);
-        }
+    /** Creates a stopped {@link BusyMember}, and returns the result of {@link #read} after a later {@link #put}. */
+    static List<String> createBusyMember(Path dataDir) throws IOException, InterruptedException {
+        BusyMember.create(dataDir, BusyMember.BACKEND);
+        List<String> history = read(dataDir, List.of("--backend=" + BusyMember.BACKEND));
+        assertThat(history).hasSizeGreaterThan(10);
+        return Stream.concat(Stream.of(VALUE), history.stream()).toList();
     }
 
-    /** Starts a member, and returns the values that it serves. */
+    /** Starts a member, and returns the value that it serves, followed by its {@link BusyMember#history}. */
     static List<String> read(Path dataDir, List<String> flags) {
         try (QuoinServer member = start(dataDir, flags);
                 ApiClient client = connect(member)) {
             RangeRequest request = RangeRequest.newBuilder().setKey(KEY).build();
-            return client.call(EtcdMethods.KV_RANGE, request, RangeResponse.class).getKvsList().stream()
-                    .map(pair -> pair.getValue().toStringUtf8())
-                    .toList();
+            Stream<String> values =
+                    client.call(EtcdMethods.KV_RANGE, request, RangeResponse.class).getKvsList().stream()
+                            .map(pair -> pair.getValue().toStringUtf8());
+            return Stream.concat(values, BusyMember.history(client).stream()).toList();
         }
     }
 
-    private static ApiClient connect(QuoinServer member) {
-        return new ApiClient(new Ports(member.clientUrl().getPort(), 0));
+    static ApiClient connect(QuoinServer member) {
+        return new ApiClient(ports(member));
     }
 
-    static PluginCatalog plugins() {
+    static Ports ports(QuoinServer member) {
+        return new Ports(member.clientUrl().getPort(), 0);
+    }
+
+    /** Opens or creates the store of a data directory, without a member. */
+    static ReplaceableBackend openStore(Path dataDir, String backend) {
+        StorageBackendProvider provider = plugins().choose(Kind.BACKEND, StorageBackendProvider.class, backend);
+        StoreOpener opener =
+                new StoreOpener(provider, provider.configSpec().read(Map.of()), Sealing.NONE, new MemberIdentity(1, 2));
+        try {
+            Path stores = DurableDirectories.create(dataDir.resolve("member/store"));
+            return new ReplaceableBackend(new ThreadHost(), new StoreHome(stores, opener::open));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static PluginCatalog plugins() {
         return PluginCatalog.ofProgram(RealFiles.class.getClassLoader(), List.of(), Map.of());
     }
 

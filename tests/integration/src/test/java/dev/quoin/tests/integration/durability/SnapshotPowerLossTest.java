@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.consensus.SnapshotMeta;
 import dev.quoin.api.consensus.SnapshotSource;
-import dev.quoin.api.host.Sealing;
-import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.storage.StorageBackend;
-import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.etcdformat.Backup;
 import dev.quoin.core.snapshot.FileSnapshot;
@@ -17,17 +14,11 @@ import dev.quoin.core.snapshot.IncomingSnapshot;
 import dev.quoin.core.snapshot.OutgoingSnapshot;
 import dev.quoin.core.snapshot.ReplaceableBackend;
 import dev.quoin.core.store.Store;
-import dev.quoin.server.data.DurableDirectories;
-import dev.quoin.server.data.StoreHome;
-import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.host.FileDisk;
-import dev.quoin.server.host.ThreadHost;
-import dev.quoin.server.plugin.Kind;
 import dev.quoin.testkit.crash.CrashExplorer;
 import dev.quoin.testkit.crash.Workload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
@@ -35,20 +26,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Cuts the power while a real store is replaced by each form of snapshot. The consensus engine drops its log and its
- * copy of the snapshot after the installation, so the new store must be durable by then.
+ * copy of the snapshot after the installation, so the new store must be durable by then. The sender has history
+ * generations, which the receiver keeps unless the snapshot is for etcd.
  */
 @Tag("full")
-@Tag("gate")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SnapshotPowerLossTest {
     private static final long OLD_INDEX = 1;
@@ -59,12 +50,16 @@ class SnapshotPowerLossTest {
     static Path sources;
 
     private static long index;
+    private static List<String> retained;
 
     @BeforeAll
-    static void createSnapshots() throws IOException {
+    @Timeout(120)
+    static void createSnapshots() throws Exception {
+        BusyMember.create(sources.resolve("sender"), "rocksdb");
         RealFiles.createMember(sources.resolve("sender"), List.of());
-        try (ReplaceableBackend sender = open(sources.resolve("sender"), "rocksdb")) {
+        try (ReplaceableBackend sender = RealFiles.openStore(sources.resolve("sender"), "rocksdb")) {
             index = sender.appliedIndex();
+            retained = Retained.of(Store.open(sender));
             try (OutgoingSnapshot rows =
                     new OutgoingSnapshot(meta(index), Store.open(sender).pin().view())) {
                 Files.copy(Channels.newInputStream(rows), sources.resolve("rows"));
@@ -81,14 +76,28 @@ class SnapshotPowerLossTest {
 
     @ParameterizedTest
     @CsvSource({"rows, lmdb, 81", "files, rocksdb, 70", "etcd, lmdb, 0"})
+    @Tag("gate")
     void storeIsOldOrNew(String form, String backend, byte firstByte, @TempDir Path directory) throws Exception {
+        explore(form, backend, firstByte, directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rocksdb", "mapdb"})
+    void otherBackendsInstallRows(String backend, @TempDir Path directory) throws Exception {
+        explore("rows", backend, (byte) 'Q', directory);
+    }
+
+    private static void explore(String form, String backend, byte firstByte, Path directory) throws Exception {
         assertThat(Files.readAllBytes(sources.resolve(form))).startsWith(firstByte);
         Path root = Files.createDirectory(directory.resolve("disk")).toRealPath();
         CrashExplorer.Verifier verifier = (copy, acknowledged) -> {
-            try (ReplaceableBackend store = open(copy.resolve("data"), backend)) {
+            try (ReplaceableBackend store = RealFiles.openStore(copy.resolve("data"), backend)) {
                 if (acknowledged == INSTALLED || store.appliedIndex() > OLD_INDEX) {
                     assertThat(store.appliedIndex()).isEqualTo(index);
                     assertThat(new String(database(store), ISO_8859_1)).contains(RealFiles.VALUE);
+                    Store installed = Store.open(store);
+                    assertThat(Retained.of(installed)).isEqualTo(retained);
+                    assertThat(installed.generations() == 0).isEqualTo(form.equals("etcd"));
                 } else if (acknowledged == OLD_STORE) {
                     assertThat(store.appliedIndex()).isEqualTo(OLD_INDEX);
                 }
@@ -102,19 +111,6 @@ class SnapshotPowerLossTest {
 
     private static SnapshotMeta meta(long at) {
         return new SnapshotMeta(at, 2, Membership.empty());
-    }
-
-    private static ReplaceableBackend open(Path dataDir, String backend) {
-        StorageBackendProvider provider =
-                RealFiles.plugins().choose(Kind.BACKEND, StorageBackendProvider.class, backend);
-        StoreOpener opener =
-                new StoreOpener(provider, provider.configSpec().read(Map.of()), Sealing.NONE, new MemberIdentity(1, 2));
-        try {
-            Path stores = DurableDirectories.create(dataDir.resolve("member/store"));
-            return new ReplaceableBackend(new ThreadHost(), new StoreHome(stores, opener::open));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Returns the whole state as an etcd database. */
@@ -137,7 +133,7 @@ class SnapshotPowerLossTest {
             Workload.run(workload -> {
                 Path dataDir = Path.of(arguments[0]);
                 workload.skipCrashes();
-                try (ReplaceableBackend store = open(dataDir, arguments[1])) {
+                try (ReplaceableBackend store = RealFiles.openStore(dataDir, arguments[1])) {
                     try (WriteTxn txn = store.begin()) {
                         txn.commit(OLD_INDEX);
                     }
@@ -151,7 +147,7 @@ class SnapshotPowerLossTest {
                     workload.returned(INSTALLED);
                     workload.begin("the restart");
                 }
-                open(dataDir, arguments[1]).close();
+                RealFiles.openStore(dataDir, arguments[1]).close();
                 workload.returned(INSTALLED);
             });
         }

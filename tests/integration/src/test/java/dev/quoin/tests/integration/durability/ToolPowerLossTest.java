@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Cuts the power at every step of the tools that write files. The result must be complete after the tool has returned,
- * and must never look complete before it is.
+ * and must never look complete before it is. The source has history generations, and
+ * {@code -Dquoin.durability.backend=…} selects its backend.
  */
 @Tag("full")
 @Tag("gate")
@@ -35,11 +36,15 @@ class ToolPowerLossTest {
     @TempDir
     static Path sources;
 
+    /** The value and the history of the source. */
+    private static List<String> content;
+
     private Path root;
 
     @BeforeAll
     @Timeout(120)
     static void createSources() throws Exception {
+        content = RealFiles.createBusyMember(sources.resolve("member"));
         RealFiles.startAndBackUp(sources.resolve("member"), sources.resolve("archive"))
                 .close();
         RealFiles.utl(RealFiles.words("snapshot save @/snapshot --data-dir=@/member", sources));
@@ -53,15 +58,16 @@ class ToolPowerLossTest {
 
     @ParameterizedTest
     @CsvSource({
-        "snapshot restore SOURCES/snapshot, --backend=rocksdb",
-        "snapshot restore SOURCES/snapshot, --backend=lmdb --wal-dir=@/log",
-        "backup restore --backup-url=file://SOURCES/archive, --backend=lmdb",
-        "import --from-etcd=SOURCES/etcd, --backend=lmdb"
+        "snapshot restore SOURCES/snapshot --bump-revision=0, --backend=rocksdb, true",
+        "snapshot restore SOURCES/snapshot, --backend=lmdb --wal-dir=@/log, false",
+        "backup restore --backup-url=file://SOURCES/archive --bump-revision=0, --backend=lmdb, true",
+        "import --from-etcd=SOURCES/etcd, --backend=lmdb, true"
     })
-    void newMemberIsCompleteOrCannotStart(String command, String flags) throws Exception {
+    void newMemberIsCompleteOrCannotStart(String command, String flags, boolean keepsHistory) throws Exception {
+        List<String> expected = keepsHistory ? content : List.of(RealFiles.VALUE);
         explore(
                 command + " --data-dir=@/data " + flags,
-                (copy, acknowledged) -> verifyMember(copy, acknowledged, flags));
+                (copy, acknowledged) -> verifyMember(copy, acknowledged, flags, expected));
     }
 
     @ParameterizedTest(name = "target exists: {0}")
@@ -70,9 +76,10 @@ class ToolPowerLossTest {
         if (exists) {
             Files.createDirectory(root.resolve("data"));
         }
+        String target = BusyMember.BACKEND.equals("lmdb") ? "mapdb" : "lmdb";
         explore(
-                "migrate --from-dir=SOURCES/member --to-dir=@/data --to-backend=lmdb",
-                (copy, acknowledged) -> verifyMember(copy, acknowledged, "--backend=lmdb"));
+                "migrate --from-dir=SOURCES/member --to-dir=@/data --to-backend=" + target,
+                (copy, acknowledged) -> verifyMember(copy, acknowledged, "--backend=" + target, content));
     }
 
     @Test
@@ -80,7 +87,7 @@ class ToolPowerLossTest {
         explore("export --data-dir=SOURCES/member --to-etcd=@/data", (copy, acknowledged) -> {
             if (acknowledged > 0 || Files.exists(copy.resolve("data"))) {
                 assertThat(RealFiles.read(copy.resolve("data"), List.of("--import-etcd-data")))
-                        .containsExactly(RealFiles.VALUE);
+                        .isEqualTo(content);
             }
         });
     }
@@ -91,9 +98,9 @@ class ToolPowerLossTest {
     }
 
     @Test
-    void snapshotOfRunningMemberIsCompleteOrAbsent(@TempDir Path dataDir) throws Exception {
-        try (QuoinServer member = RealFiles.start(dataDir, List.of())) {
-            RealFiles.put(member);
+    void snapshotOfRunningMemberIsCompleteOrAbsent() throws Exception {
+        try (QuoinServer member =
+                RealFiles.start(sources.resolve("member"), List.of("--backend=" + BusyMember.BACKEND))) {
             explore(
                     "ctl snapshot save @/snapshot --endpoints=" + member.clientUrl(),
                     ToolPowerLossTest::verifySnapshot);
@@ -109,10 +116,11 @@ class ToolPowerLossTest {
                 .run(Tool.class, words);
     }
 
-    private static void verifyMember(Path copy, long acknowledged, String flags) throws IOException {
+    private static void verifyMember(Path copy, long acknowledged, String flags, List<String> expected)
+            throws IOException {
         Path data = copy.resolve("data");
         if (acknowledged > 0 || Files.exists(data.resolve("member"))) {
-            assertThat(RealFiles.read(data, RealFiles.words(flags, copy))).containsExactly(RealFiles.VALUE);
+            assertThat(RealFiles.read(data, RealFiles.words(flags, copy))).isEqualTo(expected);
         } else if (!DirectoryImage.read(copy).files().isEmpty()) {
             assertThatThrownBy(() -> DataDirectory.check(data)).hasMessageContaining("unfinished");
         }
@@ -120,8 +128,8 @@ class ToolPowerLossTest {
 
     private static void verifySnapshot(Path copy, long acknowledged) {
         if (acknowledged > 0 || Files.exists(copy.resolve("snapshot"))) {
-            RealFiles.utl(RealFiles.words("snapshot restore @/snapshot --data-dir=@/data", copy));
-            assertThat(RealFiles.read(copy.resolve("data"), List.of())).containsExactly(RealFiles.VALUE);
+            RealFiles.utl(RealFiles.words("snapshot restore @/snapshot --data-dir=@/data --bump-revision=0", copy));
+            assertThat(RealFiles.read(copy.resolve("data"), List.of())).isEqualTo(content);
         }
     }
 

@@ -3,11 +3,12 @@ package dev.quoin.tests.compat.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.TinyStructures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,14 +39,15 @@ class DifferentialIT {
 
     private static final String BACKEND = System.getProperty("quoin.differential.backend", "");
 
-    private static final String TINY_STRUCTURES =
-            "-Dquoin.tuning=core.generation-bytes=1,core.record-cache-bytes=4000,core.verify-record-cache=1";
-
     @TempDir
     Path folder;
 
     private int pairs;
     private boolean hasTinyStructures;
+    private Ports underTest;
+
+    /** Whether each seed with tiny structures has had generations and hits in the record cache. */
+    private final List<Boolean> reached = new ArrayList<>();
 
     @Test
     void responsesMatchEtcd() throws IOException {
@@ -66,6 +68,10 @@ class DifferentialIT {
             }
         }
         assertThat(failures).isEmpty();
+        // The compactions of a single seed may all fail or keep too much.
+        if (reached.size() > 1) {
+            assertThat(reached).as("seeds that reached the tiny structures").contains(true);
+        }
         System.out.println(
                 "differential: " + SEEDS + " seeds of " + STEPS + " steps from " + FIRST + " on, all the same");
     }
@@ -81,6 +87,12 @@ class DifferentialIT {
                 if (difference.isPresent()) {
                     return difference;
                 }
+            }
+            if (hasTinyStructures && ServerProgram.underTest().isQuoin()) {
+                long generations = TinyStructures.generations(underTest);
+                long hits = TinyStructures.cacheHits(underTest);
+                System.out.println("seed " + seed + ": " + generations + " generations, " + hits + " cache hits");
+                reached.add(generations > 0 && hits > 0);
             }
             return Optional.empty();
         }
@@ -99,10 +111,11 @@ class DifferentialIT {
     }
 
     private NodeSpec configure(NodeSpec spec) {
+        underTest = spec.ports();
         if (!BACKEND.isEmpty()) {
             spec.flag("--backend", BACKEND);
         }
-        return hasTinyStructures ? spec.environment("QUOIN_JAVA_OPTS", Command.javaOptionsWith(TINY_STRUCTURES)) : spec;
+        return hasTinyStructures ? TinyStructures.enable(spec) : spec;
     }
 
     private Pair pair() {
