@@ -23,6 +23,9 @@ public class History {
 
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
+    /** The number of retained revisions at which {@link #verifyRetained} reads all keys. */
+    private static final int PAST_READS = 6;
+
     /** The last revision before this history starts. */
     private final long before;
 
@@ -34,6 +37,9 @@ public class History {
 
     /** Maps revisions to the values that the member reported after its last restart. */
     private final TreeMap<Long, ByteString> observed = new TreeMap<>();
+
+    /** The events up to this revision can no longer be read. */
+    private long compacted;
 
     /** Creates a history for an empty store. */
     public History() {
@@ -47,6 +53,7 @@ public class History {
      */
     public History(long before) {
         this.before = before;
+        this.compacted = before;
     }
 
     /** Records a put. Call this before sending it. */
@@ -100,36 +107,62 @@ public class History {
      * @return how many of the puts that this call verified were stored but never acknowledged
      */
     public synchronized int verify(ApiClient client) {
-        long from = observed.isEmpty() ? before + 1 : observed.lastKey() + 1;
-        return verifyFrom(client, from);
+        return verifyFrom(client, lastObserved() + 1);
     }
 
-    /** Verifies the whole history again, and then the current state. */
+    private long lastObserved() {
+        return observed.isEmpty() ? before : observed.lastKey();
+    }
+
+    /**
+     * Reads the retained events again, and all keys at some retained revisions. Puts may be in flight.
+     *
+     * @return the last revision that was read, up to which the store may be {@linkplain #compacted compacted}
+     */
+    public synchronized long verifyRetained(ApiClient client) {
+        readEvents(client, lastObserved() + 1, revision(client));
+        long last = lastObserved();
+        Map<Long, ByteString> first = new TreeMap<>(observed);
+        observed.tailMap(compacted, false).clear();
+        readEvents(client, compacted + 1, last);
+        assertThat(observed.headMap(last, true)).as("history, read again").isEqualTo(first);
+        for (int i = 0; i < PAST_READS; i++) {
+            verifyKeys(client, compacted + (last - compacted) * i / PAST_READS);
+        }
+        return last;
+    }
+
+    /** Records a compaction of revisions that {@link #verifyRetained} has read. */
+    public synchronized void compacted(long revision) {
+        assertThat(revision).isBetween(compacted, lastObserved());
+        compacted = revision;
+    }
+
+    /** Verifies the retained history again, and then the current state. */
     public synchronized void verifyAll(ApiClient client) {
         verify(client);
         Map<Long, ByteString> first = new TreeMap<>(observed);
-        observed.clear();
-        verifyFrom(client, before + 1);
+        observed.tailMap(compacted, false).clear();
+        verifyFrom(client, compacted + 1);
+        requireObserved(acknowledged.headMap(compacted, true));
         assertThat(observed).as("history, read again").isEqualTo(first);
-        verifyHead(client);
+        verifyKeys(client, lastObserved());
     }
 
     private int verifyFrom(ApiClient client, long from) {
-        long now = all(client, RangeRequest.newBuilder().setCountOnly(true))
-                .getHeader()
-                .getRevision();
+        long now = revision(client);
         readEvents(client, from, now);
-        assertThat(observed.isEmpty() ? before : observed.lastKey())
-                .as("a put at every revision")
-                .isEqualTo(now);
+        assertThat(lastObserved()).as("a put at every revision").isEqualTo(now);
         assertThat(observed.size()).as("one put at every revision").isEqualTo((int) (now - before));
-        acknowledged
-                .tailMap(from)
-                .forEach((revision, value) -> assertThat(observed.get(revision))
-                        .as("the put that was acknowledged at revision " + revision)
-                        .isEqualTo(value));
+        requireObserved(acknowledged.tailMap(from));
         assertThat(observed.values()).as("values of all applied puts").doesNotHaveDuplicates();
         return observed.tailMap(from).size() - acknowledged.tailMap(from).size();
+    }
+
+    private void requireObserved(Map<Long, ByteString> puts) {
+        puts.forEach((revision, value) -> assertThat(observed.get(revision))
+                .as("the put that was acknowledged at revision " + revision)
+                .isEqualTo(value));
     }
 
     private void readEvents(ApiClient client, long from, long now) {
@@ -159,15 +192,21 @@ public class History {
                 .isNull();
     }
 
-    /** Verifies that the current keys and values match the history. */
-    private void verifyHead(ApiClient client) {
+    /** Verifies that the keys and values at a revision match the history. */
+    private void verifyKeys(ApiClient client, long revision) {
         Map<ByteString, ByteString> expected = new HashMap<>();
-        observed.values().forEach(value -> expected.put(sent.get(value), value));
+        observed.headMap(revision, true).values().forEach(value -> expected.put(sent.get(value), value));
         Map<ByteString, ByteString> actual = new HashMap<>();
-        all(client, RangeRequest.newBuilder().setMinModRevision(before + 1))
+        all(client, RangeRequest.newBuilder().setRevision(revision).setMinModRevision(before + 1))
                 .getKvsList()
                 .forEach(kv -> actual.put(kv.getKey(), kv.getValue()));
-        assertThat(actual).isEqualTo(expected);
+        assertThat(actual).as("keys at revision " + revision).isEqualTo(expected);
+    }
+
+    private static long revision(ApiClient client) {
+        return all(client, RangeRequest.newBuilder().setCountOnly(true))
+                .getHeader()
+                .getRevision();
     }
 
     private static RangeResponse all(ApiClient client, RangeRequest.Builder request) {

@@ -3,6 +3,7 @@ package dev.quoin.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.KeyValue;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.CompactionResponse;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class ControlPlane implements AutoCloseable {
     private static final int APISERVERS = 3;
     private static final int LOCK_HOLDERS = 2;
     private static final int KEPT_REVISIONS = 500;
+    private static final int PAST_READS = 4;
 
     private final Members members;
     private final ElectionGaps gaps = new ElectionGaps("requests");
@@ -26,6 +28,8 @@ final class ControlPlane implements AutoCloseable {
     private final List<Client> clients = new ArrayList<>();
     private final List<ApiserverWorkload> objects = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
+
+    private long compacted;
 
     private ControlPlane(Members members) {
         this.members = members;
@@ -87,15 +91,40 @@ final class ControlPlane implements AutoCloseable {
 
     /** Compacts old revisions that every watcher has already received. */
     void compact() {
+        compact(members.leader(), KEPT_REVISIONS);
+    }
+
+    /** Compacts through a member, and keeps some of the revisions that every watcher has already received. */
+    void compact(Member through, int kept) {
         long seen = watchers.stream().mapToLong(Watcher::last).min().orElseThrow();
-        if (seen > KEPT_REVISIONS) {
-            CompactionRequest request = CompactionRequest.newBuilder()
-                    .setRevision(seen - KEPT_REVISIONS)
-                    .build();
-            try (MemberClient client = members.leader().client()) {
+        if (seen - kept > compacted) {
+            compacted = seen - kept;
+            CompactionRequest request =
+                    CompactionRequest.newBuilder().setRevision(compacted).build();
+            try (MemberClient client = through.client()) {
                 client.api().call(EtcdMethods.KV_COMPACT, request, CompactionResponse.class);
                 members.awaitRevision(client.revision());
             }
+        }
+    }
+
+    /** Asserts that all members have the same keys and hash at some revisions from the compacted one on. */
+    void requireEqualHistory() {
+        long oldest = Math.max(1, compacted);
+        long last = members.leader().revision();
+        for (int i = 0; i < PAST_READS; i++) {
+            long revision = oldest + (last - oldest) * i / PAST_READS;
+            List<List<KeyValue>> keys = members.all().stream()
+                    .map(member -> keysAt(member, revision))
+                    .toList();
+            assertThat(keys).as("keys at revision " + revision).containsOnly(keys.getFirst());
+            members.requireEqualHashes(revision + 1);
+        }
+    }
+
+    private static List<KeyValue> keysAt(Member member, long revision) {
+        try (MemberClient client = member.client()) {
+            return client.keysAt(revision);
         }
     }
 

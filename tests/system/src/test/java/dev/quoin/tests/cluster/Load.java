@@ -193,6 +193,22 @@ final class Load implements AutoCloseable {
         });
     }
 
+    /** Verifies a member's reads and watches of past revisions, while the load continues. */
+    void verifyRetained(Member member) {
+        try (MemberClient client = member.client()) {
+            history.verifyRetained(client.api());
+        }
+    }
+
+    /** Verifies a member's history, and compacts all but the given number of revisions through that member. */
+    void compact(Member member, int kept) {
+        try (MemberClient client = member.client()) {
+            long revision = history.verifyRetained(client.api()) - kept;
+            history.compacted(revision);
+            client.compact(revision);
+        }
+    }
+
     /** Stops the clients. */
     @Override
     public void close() {

@@ -2,6 +2,7 @@ package dev.quoin.tests.cluster;
 
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.TinyStructures;
 import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -162,6 +163,11 @@ final class Member implements AutoCloseable {
         try (MemberClient client = client()) {
             return client.revision();
         }
+    }
+
+    /** Returns the number of generations in the history of a Quoin member. */
+    long generations() {
+        return TinyStructures.generations(spec.ports());
     }
 
     @Override

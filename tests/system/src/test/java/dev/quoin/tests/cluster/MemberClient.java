@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.mvcc.KeyValue;
+import dev.quoin.protocol.rpc.CompactionRequest;
+import dev.quoin.protocol.rpc.CompactionResponse;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.HashKVRequest;
 import dev.quoin.protocol.rpc.HashKVResponse;
@@ -114,6 +117,26 @@ final class MemberClient implements AutoCloseable {
         String end = prefix.substring(0, prefix.length() - 1) + (char) (prefix.charAt(prefix.length() - 1) + 1);
         request.setKey(ByteString.copyFromUtf8(prefix)).setRangeEnd(ByteString.copyFromUtf8(end));
         return api.call(EtcdMethods.KV_RANGE, request.build(), RangeResponse.class);
+    }
+
+    /** Compacts up to a revision, and waits until this member has removed the old versions. */
+    void compact(long revision) {
+        CompactionRequest request = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(true)
+                .build();
+        api.call(EtcdMethods.KV_COMPACT, request, CompactionResponse.class);
+    }
+
+    /** Returns all keys at a revision. */
+    List<KeyValue> keysAt(long revision) {
+        ByteString all = ByteString.copyFrom(new byte[1]);
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(all)
+                .setRangeEnd(all)
+                .setRevision(revision)
+                .build();
+        return api.call(EtcdMethods.KV_RANGE, request, RangeResponse.class).getKvsList();
     }
 
     StatusResponse status() {

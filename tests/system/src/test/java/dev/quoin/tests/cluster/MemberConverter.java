@@ -18,8 +18,10 @@ record MemberConverter(String oldest) {
     /**
      * Converts a stopped member's data to the format of the given server program, and configures the member to run that
      * program. Does not start the member.
+     *
+     * @param flags more flags for {@code quoinutl}
      */
-    void replace(Member member, ServerProgram by) {
+    void replace(Member member, ServerProgram by, String... flags) {
         Path from = member.spec().dataDir();
         Path to = Path.of(from + "+");
         List<String> words = new ArrayList<>();
@@ -38,6 +40,7 @@ record MemberConverter(String oldest) {
                                 to.toString(),
                                 "--etcd-version",
                                 oldest));
+        words.addAll(List.of(flags));
         new Command(words).run("", TIMEOUT).expectSuccess();
         member.spec().program(by).flag("--data-dir", to.toString());
     }

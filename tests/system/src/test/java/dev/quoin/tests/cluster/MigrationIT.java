@@ -1,15 +1,18 @@
 package dev.quoin.tests.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.Seeds;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.TinyStructures;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dquoin.migration.etcds=/a:/b:/c} names three etcd installations, whose minor versions may differ by one.
  * {@code -Dquoin.migration.members=3} sets how many members are replaced. After each step, the workload runs once under
  * an etcd leader and once under a Quoin leader. {@code -Dquoin.migration.requests=10000} sets the number of requests in
- * each run.
+ * each run. Each replaced member has another backend.
  */
 @Tag("gate")
 class MigrationIT {
@@ -30,6 +33,8 @@ class MigrationIT {
     private static final int REQUESTS = Integer.getInteger("quoin.migration.requests", 200);
     private static final long SEED = Seeds.of("quoin.migration.seed");
     private static final String FOLDERS = System.getProperty("quoin.migration.etcds", "");
+    private static final List<String> BACKENDS = List.of("rocksdb", "lmdb", "mapdb");
+    private static final int KEPT_REVISIONS = 40;
 
     @TempDir
     Path directory;
@@ -46,10 +51,11 @@ class MigrationIT {
                         .toList();
     }
 
+    /** The Quoin members have history generations when they are rolled back. */
     @Test
     void migratesAndRollsBackUnderKubernetesLoad() {
-        try (Members members = members().start()) {
-            thereAndBack(members);
+        try (Members members = members().each(TinyStructures::enable).start()) {
+            thereAndBack(members, MigrationIT::discardGenerations);
         }
     }
 
@@ -62,7 +68,7 @@ class MigrationIT {
             try (MemberClient client = members.leader().client()) {
                 certificates.enableUsers(client);
             }
-            thereAndBack(members);
+            thereAndBack(members, (_, _) -> {});
         }
     }
 
@@ -71,30 +77,66 @@ class MigrationIT {
                 directory, etcds.stream().map(Peer::server).toList());
     }
 
-    private void thereAndBack(Members members) {
+    private void thereAndBack(Members members, BiConsumer<Member, ControlPlane> beforeRollback) {
         System.out.println("-Dquoin.migration.seed=" + SEED);
         MemberConverter exchange = new MemberConverter(
                 etcds.stream().map(Peer::version).sorted().findFirst().orElseThrow());
         try (ControlPlane plane = ControlPlane.on(members, SEED)) {
             step(members, plane);
             for (int i = 0; i < EXCHANGED; i++) {
-                exchange(members, plane, exchange, members.get(i), ServerProgram.underTest());
+                // etcd would reject the flag, but ignores the variable.
+                members.get(i).spec().environment("QUOIN_BACKEND", BACKENDS.get(i));
+                exchange(
+                        members,
+                        plane,
+                        exchange,
+                        members.get(i),
+                        ServerProgram.underTest(),
+                        "--backend=" + BACKENDS.get(i));
             }
             for (int i = 0; i < EXCHANGED; i++) {
+                beforeRollback.accept(members.get(i), plane);
                 exchange(members, plane, exchange, members.get(i), etcds.get(i).server());
             }
             plane.verify();
         }
     }
 
+    /** Compacts until a member has generations, and then past the first of them. */
+    private static void discardGenerations(Member member, ControlPlane plane) {
+        Eventually.until(member + " has generations", () -> {
+            compact(member, plane);
+            return member.generations() > 1;
+        });
+        // The first of these requests may keep the end of the oldest generation.
+        compact(member, plane);
+        compact(member, plane);
+        assertThat(member.generations()).isPositive();
+        assertThat(TinyStructures.cacheHits(member.spec().ports())).isPositive();
+    }
+
+    /** Only a request that a Quoin member has encoded permits generations. */
+    private static void compact(Member through, ControlPlane plane) {
+        plane.compact(through, KEPT_REVISIONS);
+        long revision = through.revision();
+        while (through.revision() < revision + 2 * KEPT_REVISIONS) {
+            plane.awaitRequests(KEPT_REVISIONS);
+        }
+    }
+
     private static void exchange(
-            Members members, ControlPlane plane, MemberConverter exchange, Member member, ServerProgram by) {
+            Members members,
+            ControlPlane plane,
+            MemberConverter exchange,
+            Member member,
+            ServerProgram by,
+            String... flags) {
         if (members.leader() == member) {
             plane.elect("shutdown of the leader " + member, member::stop);
         } else {
             member.stop();
         }
-        exchange.replace(member, by);
+        exchange.replace(member, by, flags);
         member.start();
         step(members, plane);
         System.out.println(member + " is " + by + ", equal hashes");
@@ -112,6 +154,7 @@ class MigrationIT {
                     .ifPresent(member -> lead(members, plane, member));
         }
         members.requireEqualHashes(members.leader().revision());
+        plane.requireEqualHistory();
         plane.compact();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.TinyStructures;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs a rolling upgrade from earlier versions under write load.
+ * Runs a rolling upgrade from earlier versions under write load and compactions. Upgraded members have
+ * {@link TinyStructures}.
  *
  * <p>{@code -Dquoin.former=…} lists distributions built by {@code tests/system/former}, separated like {@code PATH}
  * entries. {@code -Dquoin.former.backends=…} selects the backends.
@@ -40,6 +42,11 @@ class UpgradeIT {
             List.of(System.getProperty("quoin.former.backends", "rocksdb").split(","));
     private static final int SIZE = 3;
     private static final int PUTS = 200;
+    private static final int KEPT_REVISIONS = 50;
+
+    /** After an upgrade, two compactions rule out orphaned versions, and the third one plans generations. */
+    private static final int COMPACTIONS_BEFORE_GENERATIONS = 3;
+
     private static final int LOG_FORMAT_AT = 8;
     private static final int COMPRESSED_LOG = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -67,16 +74,50 @@ class UpgradeIT {
                         .each(spec -> archive.enable(spec).flag("--backup-interval", "100ms"))
                         .start();
                 Load load = Load.on(members, members.get(0).revision())) {
+            Member last = members.get(SIZE - 1);
             for (Member member : members.all()) {
+                if (member == last
+                        && !TinyStructures.supportsGenerations(last.spec().ports())) {
+                    requireNoGenerations(members.others(last), load);
+                }
                 // The next leader can continue the timeline only if it has applied its last write since it started.
                 BackupArchive.awaitCurrent(members.leader().spec());
                 replace(member, current, load);
                 members.requireEqualHashes(member.revision());
             }
+            discardGenerations(members, load);
             load.verify();
             BackupArchive.awaitCurrent(members.leader().spec());
             requireNoGap(archive);
         }
+    }
+
+    /** The last member could not open a snapshot with generations. */
+    private static void requireNoGenerations(List<Member> upgraded, Load load) {
+        for (int i = 0; i < COMPACTIONS_BEFORE_GENERATIONS; i++) {
+            compact(upgraded.get(i % upgraded.size()), load);
+        }
+        assertThat(upgraded)
+                .allSatisfy(member -> assertThat(member.generations()).isZero());
+    }
+
+    /** Compacts until all members have generations, and then past the first of them. */
+    private static void discardGenerations(Members members, Load load) {
+        Eventually.until("all members have generations", () -> {
+            compact(members.get(0), load);
+            return members.all().stream().allMatch(member -> member.generations() > 1);
+        });
+        for (Member member : members.all()) {
+            compact(member, load);
+            members.requireEqualHashes(member.revision());
+            assertThat(TinyStructures.cacheHits(member.spec().ports())).isPositive();
+        }
+        members.all().forEach(load::verifyRetained);
+    }
+
+    private static void compact(Member through, Load load) {
+        load.compact(through, KEPT_REVISIONS);
+        load.awaitPuts(2 * KEPT_REVISIONS);
     }
 
     /** A newer storage engine can write files that the earlier one takes for damaged. Small files may not show that. */
@@ -171,7 +212,7 @@ class UpgradeIT {
         member.stop();
         load.awaitGapEnd();
         load.awaitPuts(PUTS);
-        member.spec().program(by);
+        TinyStructures.enable(member.spec().program(by));
         member.start();
         load.awaitPuts(PUTS);
     }

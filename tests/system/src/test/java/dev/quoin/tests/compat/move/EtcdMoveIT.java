@@ -15,8 +15,10 @@ import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
+import dev.quoin.tests.harness.Poll;
 import dev.quoin.tests.harness.Ports;
 import dev.quoin.tests.harness.ServerProgram;
+import dev.quoin.tests.harness.TinyStructures;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -153,6 +155,47 @@ class EtcdMoveIT {
         same(goesOn(etcd(to)), before);
     }
 
+    /**
+     * Moves a store that has begun and discarded generations, through a snapshot and through an export. The member
+     * stops cleanly, so that the export takes the history from the store and not from the log.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"rocksdb", "lmdb", "mapdb"})
+    void etcdTakesOverHistoryGenerations(String backend) throws Exception {
+        assumeTrue(BACKENDS.contains(backend), "not chosen: add " + backend + " to -Dquoin.move.backends=");
+        assumeTrue(Peer.findOfServedVersion().isPresent(), Peer.tooOld());
+        Path from = folder.resolve("quoin");
+        Path file = folder.resolve("snapshot.db");
+        List<String> before;
+        try (Node node = TinyStructures.enable(quoin(from, backend)).start();
+                ApiClient client = node.client()) {
+            discardGenerations(client);
+            before = Observed.of(client);
+            save(client, file);
+            node.terminate();
+        }
+        Path restored = folder.resolve("restored");
+        etcdutl("snapshot", "restore", file.toString(), "--data-dir", restored.toString());
+        same(goesOn(etcd(restored)), before);
+        Path exported = folder.resolve("exported");
+        quoinutl("export", "--data-dir", from.toString(), "--to-etcd", exported.toString());
+        same(goesOn(etcd(exported)), before);
+    }
+
+    private void discardGenerations(ApiClient client) {
+        History history = new History(client, 3, false);
+        history.make(REQUESTS);
+        Poll.untilSuccess("a discarded generation", TIMEOUT, () -> {
+            history.changes(REQUESTS / 2);
+            long before = TinyStructures.generations(ports);
+            history.compact(Observed.revision(client) - REQUESTS / 6);
+            return assertThat(TinyStructures.generations(ports)).isLessThan(before);
+        });
+        history.changes(REQUESTS / 4);
+        assertThat(TinyStructures.generations(ports)).isGreaterThan(1);
+        assertThat(TinyStructures.cacheHits(ports)).isPositive();
+    }
+
     /** Stops the member cleanly, because the export does not include entries that exist only in the shared log. */
     @Test
     void exportsSharedLogMemberToEtcd() {
@@ -196,17 +239,22 @@ class EtcdMoveIT {
 
     private static List<String> snapshot(NodeSpec spec, Path file) throws IOException {
         try (Node node = spec.start();
-                ApiClient client = node.client();
-                OutputStream out = Files.newOutputStream(file)) {
+                ApiClient client = node.client()) {
             new History(client, 1, !spec.program().isQuoin()).make(REQUESTS);
             List<String> observed = Observed.of(client);
+            save(client, file);
+            return observed;
+        }
+    }
+
+    private static void save(ApiClient client, Path file) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
             List<SnapshotResponse> chunks = client.collect(
                     EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance(), SnapshotResponse.class);
             assertThat(chunks.getLast().getRemainingBytes()).isZero();
             for (SnapshotResponse chunk : chunks) {
                 chunk.getBlob().writeTo(out);
             }
-            return observed;
         }
     }
 

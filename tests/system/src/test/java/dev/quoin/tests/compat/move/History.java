@@ -50,12 +50,7 @@ public final class History {
         while (replacements.contains(compacted)) {
             compacted--;
         }
-        call(
-                EtcdMethods.KV_COMPACT,
-                CompactionRequest.newBuilder()
-                        .setRevision(compacted)
-                        .setPhysical(true)
-                        .build());
+        compact(compacted);
         call(
                 EtcdMethods.LEASE_REVOKE,
                 LeaseRevokeRequest.newBuilder().setID(LEASES).build());
@@ -71,7 +66,16 @@ public final class History {
                 alarm.toBuilder().setAction(AlarmRequest.AlarmAction.DEACTIVATE).build());
     }
 
-    private void changes(int requests) {
+    void compact(long revision) {
+        call(
+                EtcdMethods.KV_COMPACT,
+                CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build());
+    }
+
+    void changes(int requests) {
         for (int i = 0; i < requests; i++) {
             change();
         }

@@ -33,10 +33,7 @@ public final class Observed {
 
     public static List<String> of(ApiClient client) {
         List<String> lines = new ArrayList<>();
-        long last = client.call(
-                        EtcdMethods.MAINTENANCE_HASH_KV, HashKVRequest.getDefaultInstance(), HashKVResponse.class)
-                .getHeader()
-                .getRevision();
+        long last = revision(client);
         HashKVResponse now = hash(client, last);
         lines.add("revision " + last + " compacted " + now.getCompactRevision());
         for (long revision = Math.max(1, now.getCompactRevision()); revision <= last; revision++) {
@@ -55,6 +52,10 @@ public final class Observed {
                 .getAlarmsList()
                 .forEach(alarm -> lines.add("alarm " + alarm));
         return lines;
+    }
+
+    static long revision(ApiClient client) {
+        return hash(client, 0).getHeader().getRevision();
     }
 
     static String ids(ApiClient client) {
