@@ -12,7 +12,6 @@ import org.rocksdb.SstFileMetaData;
 /** Estimates the bytes that the compaction of a key range rewrites, from the bounds of the table's files. */
 final class RewriteEstimate {
     /** A key range that includes its bounds. A null bound is the table's end. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Span(byte @Nullable [] from, byte @Nullable [] to) {
         boolean overlaps(SstFileMetaData file) {
             return (from == null || Arrays.compareUnsigned(from, file.largestKey()) <= 0)

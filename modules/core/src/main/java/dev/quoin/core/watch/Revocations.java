@@ -83,7 +83,7 @@ final class Revocations {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // The reader returns the same test for unchanged permissions.
+    /** Compares by identity, because the reader returns the same test for unchanged permissions. */
     private void authorize(WatchStream stream) {
         // Read the version first. If the permissions change during the check, the stream is checked again.
         stream.authorizedVersion = permissions.version();

@@ -41,8 +41,8 @@ public final class Grants {
     }
 
     /** Returns true if both have the same roles, and none of those has changed. Compares no ranges. */
-    @SuppressWarnings("ReferenceEquality") // A change of a role replaces its keys.
     boolean isSameAs(Grants other) {
+        // A change of a role replaces its keys, so they are compared by identity.
         return roles.equals(other.roles) && roles.stream().allMatch(role -> keys.get(role) == other.keys.get(role));
     }
 

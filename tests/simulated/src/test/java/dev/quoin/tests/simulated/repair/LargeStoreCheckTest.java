@@ -496,7 +496,7 @@ class LargeStoreCheckTest {
         suspectAndKillFollower();
         cluster.run(Duration.ofSeconds(20));
         follower.restart();
-        for (int i = 0; i < 400 && follower.divergence == null; i++) {
+        for (int i = 0; i < 200 && follower.divergence == null; i++) {
             cluster.run(Duration.ofMillis(50));
         }
         assertThat(follower.divergence).isNotNull();
