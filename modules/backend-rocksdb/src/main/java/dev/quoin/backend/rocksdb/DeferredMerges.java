@@ -4,15 +4,21 @@ import dev.quoin.api.storage.Table;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDBException;
 
 /**
- * Lets a large, frequently read table collect more flushes before they are merged, while writes are heavy. Used only by
- * the cleaner's thread.
+ * Lets large tables merge their files less often while writes are heavy. Used only by the cleaner's thread.
  *
- * <p>Each merge rewrites the whole next level, so waiting for 4 times as many flushes saves most of those writes. The
- * base level grows by the same factor, which can save an intermediate level. But each read must check the unmerged
- * files, and a merge needs more free space. The usual options therefore return when writes are light or space is short.
+ * <p>A frequently read table collects more flushes. Each merge rewrites the whole next level, so waiting for 4 times as
+ * many saves most of those writes. The base level grows by the same factor, which can save an intermediate level. But
+ * each read must check the unmerged files, and a merge needs more free space. The usual options therefore return when
+ * writes are light or space is short.
+ *
+ * <p>A rarely read table always waits for that many flushes. If the store has {@link DiscardedRanges}, such records are
+ * short-lived and arrive one range at a time. A finished range should then move to the last level without a rewrite.
+ * Flushes become a large share of the writes, so they are compressed too.
  *
  * <p>The triggers that stall writes never change: level 0 may have many files when this mode or the process ends.
  */
@@ -27,6 +33,9 @@ final class DeferredMerges {
 
     /** RocksDB's default, in files of level 0. */
     private static final int USUAL_MERGE = 4;
+
+    /** Exceeds the lifetime of a range under kube-apiserver, which compacts every 5 minutes. */
+    private static final long LAST_LEVEL_DELAY_SECONDS = 15 * 60;
 
     interface TableSize {
         long of(Table table) throws RocksDBException;
@@ -45,25 +54,31 @@ final class DeferredMerges {
     }
 
     private final List<Table> tables;
-    private final long fileSize;
+    private final RocksdbConfig config;
     private final TableSize size;
+    private final BooleanSupplier hasDiscards;
     private final OptionSetter setter;
     private final Map<Table, Mode> modes = new HashMap<>();
 
-    DeferredMerges(RocksdbStore store, DenseMode dense, long fileSize, Tuning tuning) {
+    DeferredMerges(RocksdbStore store, DenseMode dense, DiscardedRanges discards, RocksdbConfig config, Tuning tuning) {
         this(
-                dense.tables().stream()
-                        .filter(table -> tuning.deferMerges() && !table.seldomRead())
-                        .toList(),
-                fileSize,
+                tuning.deferMerges() ? dense.tables() : List.of(),
+                config,
                 table -> store.db().getLongProperty(store.families().of(table), "rocksdb.live-sst-files-size"),
+                discards::exist,
                 dense::setUnlessDense);
     }
 
-    DeferredMerges(List<Table> tables, long fileSize, TableSize size, OptionSetter setter) {
+    DeferredMerges(
+            List<Table> tables,
+            RocksdbConfig config,
+            TableSize size,
+            BooleanSupplier hasDiscards,
+            OptionSetter setter) {
         this.tables = tables;
-        this.fileSize = fileSize;
+        this.config = config;
         this.size = size;
+        this.hasDiscards = hasDiscards;
         this.setter = setter;
     }
 
@@ -75,11 +90,12 @@ final class DeferredMerges {
     /** Sets the options of each table for the last period's writes, and the free space above the volume's reserve. */
     void update(long committedBytes, long freeBytes) throws RocksDBException {
         // Entering takes more than staying, so that neither a varying load nor a merge's own output flips the mode.
-        long mergeBytes = MAX_MERGED_FILES * fileSize;
+        long mergeBytes = MAX_MERGED_FILES * config.fileSize();
         boolean mayEnter = committedBytes > HEAVY_BYTES && freeBytes > 3 * mergeBytes;
         boolean mayStay = committedBytes > HEAVY_BYTES / 2 && freeBytes > 2 * mergeBytes;
         for (Table table : tables) {
-            boolean defers = (isOn(table) ? mayStay : mayEnter) && size.of(table) > fileSize;
+            boolean gains = !table.seldomRead() || hasDiscards.getAsBoolean();
+            boolean defers = gains && (isOn(table) ? mayStay : mayEnter) && size.of(table) > config.fileSize();
             Mode wanted = defers ? Mode.DEFERRED : Mode.USUAL;
             if (wanted != modes.getOrDefault(table, Mode.USUAL)) {
                 modes.put(table, change(table, wanted));
@@ -89,16 +105,36 @@ final class DeferredMerges {
 
     /** Returns the resulting mode. */
     private Mode change(Table table, Mode wanted) {
-        int merge = wanted == Mode.DEFERRED ? NativeOptions.MANY_FILES : USUAL_MERGE;
-        int filesInBaseLevel = wanted == Mode.DEFERRED ? NativeOptions.MANY_FILES : NativeOptions.FILES_IN_BASE_LEVEL;
-        Map<String, String> options = Map.of(
-                "level0_file_num_compaction_trigger", Integer.toString(merge),
-                "max_bytes_for_level_base", Long.toString(filesInBaseLevel * fileSize));
+        boolean defers = wanted == Mode.DEFERRED;
+        Map<String, String> options = table.seldomRead() ? discardingOptions(defers) : lookupOptions(defers);
         try {
             return setter.set(table, options) ? wanted : Mode.USUAL;
         } catch (RocksDBException e) {
             LOG.log(System.Logger.Level.WARNING, "cannot change the merge options of the store: " + e.getMessage());
             return Mode.UNKNOWN;
         }
+    }
+
+    private Map<String, String> lookupOptions(boolean defers) {
+        int merge = defers ? NativeOptions.MANY_FILES : USUAL_MERGE;
+        int filesInBaseLevel = defers ? NativeOptions.MANY_FILES : NativeOptions.FILES_IN_BASE_LEVEL;
+        return Map.of(
+                "level0_file_num_compaction_trigger", Integer.toString(merge),
+                "max_bytes_for_level_base", Long.toString(filesInBaseLevel * config.fileSize()));
+    }
+
+    private Map<String, String> discardingOptions(boolean defers) {
+        Map<String, String> options = new HashMap<>();
+        // A file that crosses the border of a range is merged again with the unfinished range.
+        options.put("target_file_size_base", Long.toString(config.fileSize() / (defers ? 4 : 1)));
+        // RocksDB rewrites a file that has moved to the last level, even if only to clear its sequence numbers.
+        options.put("bottommost_file_compaction_delay", Long.toString(defers ? LAST_LEVEL_DELAY_SECONDS : 0));
+        if (config.compression() == CompressionType.LZ4_COMPRESSION) {
+            // A seek decodes one block of each flush. With half the block size, it costs no more than uncompressed.
+            String flushes = defers ? "kLZ4Compression" : "kNoCompression";
+            options.put("compression_per_level", flushes + ":kLZ4Compression".repeat(NativeOptions.LEVELS - 1));
+            options.put("block_based_table_factory", "{block_size=" + config.blockSize() / (defers ? 2 : 1) + "}");
+        }
+        return options;
     }
 }

@@ -122,6 +122,11 @@ final class DiscardedRanges {
         durable = sequence;
     }
 
+    /** Returns true if the store has ever discarded a range. */
+    boolean exist() {
+        return !latest.isEmpty();
+    }
+
     /** Returns true if a range waits for a flush. */
     boolean awaitsFlush() {
         return latest.values().stream().anyMatch(discard -> discard.sequence > durable);

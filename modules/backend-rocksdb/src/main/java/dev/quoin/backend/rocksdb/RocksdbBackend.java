@@ -55,8 +55,7 @@ final class RocksdbBackend implements StorageBackend {
         this.commits = new CommitPath(store, lifecycle, snapshots, discards, room, this::flush, natives);
         this.maintenance = new Maintenance(store, options, discards);
         flushOptions = natives.add(new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true));
-        DeferredMerges merges =
-                new DeferredMerges(store, dense, config.fileSize(), Tuning.of(KnobSettings.ofProcess()));
+        DeferredMerges merges = new DeferredMerges(store, dense, discards, config, Tuning.of(KnobSettings.ofProcess()));
         cleaner = new TombstoneCleaner(
                 store, lifecycle, maintenance, room, merges, discards, commits::committed, config.fileSize());
         if (!readOnly) {

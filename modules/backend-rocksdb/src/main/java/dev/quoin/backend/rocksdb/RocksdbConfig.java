@@ -65,7 +65,8 @@ record RocksdbConfig(
                     ConfigType.BYTES,
                     "32KiB",
                     "Size of a data block before compression. Unless auto has selected zstd, sizes above 8 KiB are"
-                            + " divided by up to 4 for the current keys.",
+                            + " divided by up to 4 for the current keys. Heavy updates can halve the size for the"
+                            + " history.",
                     ConfigRange.between("1KiB", "16MiB"))
             // A compaction holds the index of its output in memory, and with long keys that is most of the file.
             .size(

@@ -6,19 +6,23 @@ import dev.quoin.api.storage.Table;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDBException;
 
 /** Tests when tables enter and leave deferred merges. */
 class DeferredMergesTest {
     private static final List<Table> TABLES = List.of(new Table(0, "one"), new Table(1, "two"));
+    private static final Table RARELY_READ = new Table(2, "three", true);
     private static final long FILE = 1 << 20;
     private static final long HEAVY = DeferredMerges.HEAVY_BYTES + 1;
     private static final long FREE = 1000 * FILE;
 
     private final Map<Table, Map<String, String>> installed = new HashMap<>();
     private boolean fails;
-    private final DeferredMerges merges = new DeferredMerges(TABLES, FILE, _ -> 100 * FILE, this::install);
+    private boolean hasDiscards;
+    private final DeferredMerges merges = mergesOf(TABLES, CompressionType.LZ4_COMPRESSION);
 
     @Test
     void loadNearTheThresholdKeepsTheMode() throws RocksDBException {
@@ -46,6 +50,34 @@ class DeferredMergesTest {
         fails = true;
         assertMergeTrigger(0, FREE, "4");
         assertMergeTrigger(HEAVY, FREE, "16");
+    }
+
+    @Test
+    void rarelyReadTableChangesOnlyInABusyStoreWithDiscardedRanges() throws RocksDBException {
+        DeferredMerges rarelyRead = mergesOf(List.of(RARELY_READ), CompressionType.LZ4_COMPRESSION);
+        rarelyRead.update(HEAVY, FREE);
+        hasDiscards = true;
+        rarelyRead.update(HEAVY / 4, FREE);
+        assertThat(installed).isEmpty();
+
+        rarelyRead.update(HEAVY, FREE);
+        assertThat(installed.get(RARELY_READ))
+                .containsEntry("target_file_size_base", Long.toString(FILE / 4))
+                .containsKey("compression_per_level");
+    }
+
+    @Test
+    void flushesKeepACompressionOtherThanLz4() throws RocksDBException {
+        hasDiscards = true;
+        mergesOf(List.of(RARELY_READ), CompressionType.NO_COMPRESSION).update(HEAVY, FREE);
+        assertThat(installed.get(RARELY_READ))
+                .containsOnlyKeys("target_file_size_base", "bottommost_file_compaction_delay");
+    }
+
+    private DeferredMerges mergesOf(List<Table> tables, CompressionType compression) {
+        RocksdbConfig config = new RocksdbConfig(
+                8 * FILE, FILE, FILE, 32 << 10, FILE, 2 << 10, compression, false, 10, 2, 512, Optional.empty());
+        return new DeferredMerges(tables, config, _ -> 100 * FILE, () -> hasDiscards, this::install);
     }
 
     /** Like RocksDB, installs the options before it fails to write them to a file. */
