@@ -32,6 +32,9 @@ final class Sustained implements Callable<Integer> {
     @Option(names = "--duration", description = "measured time per server, rounded up to whole periods (default: 15m)")
     Duration time = Duration.ofMinutes(15);
 
+    @Option(names = "--rounds", description = "rounds, each with new servers in the opposite order (default: 1)")
+    int rounds = 1;
+
     @Option(names = "--period", description = "time that each row of the report covers (default: 1m)")
     Duration period = Duration.ofMinutes(1);
 
@@ -47,6 +50,9 @@ final class Sustained implements Callable<Integer> {
     @Option(names = "--value-size", description = "value size in bytes (default: 256)")
     int valueBytes = 256;
 
+    @Option(names = "--compressible", description = "write text like that of Kubernetes objects, not random bytes")
+    boolean compressible;
+
     @Option(names = "--clients", description = "concurrent requests over all connections (default: 1000)")
     int clients = 1000;
 
@@ -60,8 +66,10 @@ final class Sustained implements Callable<Integer> {
         return runner.run(Runner.describe(servers), Conditions.NONE, Map.of(), measurements -> {
             SustainedRun run = new SustainedRun(plan, compactEvery, measurements);
             try (GrpcConnector connector = new GrpcConnector(1)) {
-                for (ServerSpec server : servers) {
-                    run.run(server, connector);
+                for (int round = 1; round <= rounds; round++) {
+                    for (ServerSpec server : round % 2 == 1 ? servers : servers.reversed()) {
+                        run.run(round, server, connector);
+                    }
                 }
             }
         });
@@ -71,9 +79,12 @@ final class Sustained implements Callable<Integer> {
         if (time.toMillis() < 1 || period.toMillis() < 1 || compactEvery.toMillis() < 1) {
             throw new IllegalArgumentException("--duration, --period and --compact-every must be at least 1ms");
         }
+        if (rounds < 1) {
+            throw new IllegalArgumentException("--rounds must be at least 1, not " + rounds);
+        }
         return new Plan(
                 List.of(Workload.UPDATE),
-                new LoadShape(connections, clients, 1, valueBytes, keys, 1, 100, 1, 0),
+                new LoadShape(connections, clients, 1, valueBytes, keys, 1, 100, 1, 0, compressible),
                 Plan.Mode.WARM_ONLY,
                 Math.clamp(Math.ceilDiv(time.toMillis(), period.toMillis()), 1, Integer.MAX_VALUE),
                 /* coldRequests= */ 0,

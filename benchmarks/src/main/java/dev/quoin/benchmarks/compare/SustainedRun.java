@@ -41,9 +41,9 @@ public final class SustainedRun {
     }
 
     /** Starts a server, measures it and deletes it. If the server fails, it keeps its periods, but gets no total. */
-    public void run(ServerSpec spec, GrpcConnector connector) throws IOException {
+    public void run(int round, ServerSpec spec, GrpcConnector connector) throws IOException {
         TrialRow row = new TrialRow(
-                1,
+                round,
                 spec.label(),
                 0,
                 new LinkedHashMap<>(),
@@ -54,8 +54,8 @@ public final class SustainedRun {
                 new ArrayList<>());
         try (RunningServer server = new RunningServer(plan, spec, connector, measurements)) {
             server.attempt(() -> {
-                server.start(step -> measurements.progress(1, server.label(), step));
-                server.fill(Workload.UPDATE, 1);
+                server.start(step -> measurements.progress(round, server.label(), step));
+                server.fill(Workload.UPDATE, round);
                 try (LoadGenerator load = server.connect(plan.shape());
                         PeriodicCompaction compaction = new PeriodicCompaction(server.connection(), compactEvery)) {
                     if (plan.warmUp().isPositive()) {
@@ -80,11 +80,12 @@ public final class SustainedRun {
             Map<String, Double> figures = figures(server, result, before, total.nanos());
             row.periods().add(figures);
             measurements.progress(
-                    period,
+                    row.round(),
                     server.label(),
                     String.format(
                             Locale.ROOT,
-                            "%,.0f/s, p99 %,.1f ms, %,.0f MiB resident, %,.0f MiB on disk%s",
+                            "period %d: %,.0f/s, p99 %,.1f ms, %,.0f MiB resident, %,.0f MiB on disk%s",
+                            period,
                             figures.get(Figures.UPDATES),
                             figures.get(Figures.UPDATE_P99),
                             figures.get(Figures.MEMORY),

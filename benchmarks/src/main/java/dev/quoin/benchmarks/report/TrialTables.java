@@ -108,7 +108,7 @@ final class TrialTables {
         List<List<String>> rows = new ArrayList<>();
         for (TrialRow run : results) {
             for (Map<String, Double> period : run.periods()) {
-                List<String> row = new ArrayList<>(List.of(run.server()));
+                List<String> row = new ArrayList<>(List.of(run.server(), String.valueOf(run.round())));
                 names.forEach(
                         name -> row.add(cell(Stream.ofNullable(period.get(name)).toList())));
                 rows.add(row);
@@ -116,7 +116,7 @@ final class TrialTables {
         }
         return new Grid(
                 "Each period",
-                Stream.concat(Stream.of("server"), names.stream()).toList(),
+                Stream.concat(Stream.of("server", "round"), names.stream()).toList(),
                 rows);
     }
 

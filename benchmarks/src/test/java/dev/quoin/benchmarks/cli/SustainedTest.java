@@ -62,6 +62,21 @@ class SustainedTest {
     }
 
     @Test
+    void reversesOrderInSecondRound() throws IOException {
+        String etcd = System.getenv("QUOIN_PEER_BIN");
+        assumeThat(etcd).as("QUOIN_PEER_BIN").isNotNull();
+        Path json = reports.resolve("report.json");
+
+        int code = run("--compare a=" + etcd + ",b=" + etcd + " --rounds 2 --compressible --keys 100 --clients 2"
+                + " --connections 1 --warmup 0s --duration 100ms --period 100ms --work-dir " + work + " --json " + json);
+
+        assertThat(code).as("%s", output).isZero();
+        assertThat(Render.read(json).results())
+                .extracting(row -> row.server() + row.round())
+                .containsExactly("a1", "b1", "b2", "a2");
+    }
+
+    @Test
     void refusesEmptyPeriod() {
         assertThat(run("--compare rocksdb --period 0s")).isEqualTo(2);
         assertThat(output.toString()).contains("--period");
