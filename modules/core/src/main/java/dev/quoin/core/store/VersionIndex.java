@@ -232,6 +232,7 @@ final class VersionIndex {
     private void step(ReadView view, WriteTxn txn, Table table, State next) {
         State begun = state;
         StoreMeta.INDEXED.delete(txn);
+        boolean mayHaveOrphans = !Orphans.areAbsent(view);
         byte[] from = position.length == 0 ? null : position;
         try (Cursor rows =
                 table == Tables.HISTORY ? History.of(view).sweep(from, null) : view.sweep(table, from, null)) {
@@ -241,7 +242,7 @@ final class VersionIndex {
                 ByteBuffer value = rows.value();
                 bytes += row.length + value.remaining();
                 position = Keys.after(row);
-                visit(view, txn, table, row, value);
+                visit(view, txn, table, row, value, mayHaveOrphans);
                 if (state != begun) {
                     return;
                 }
@@ -255,7 +256,7 @@ final class VersionIndex {
         }
     }
 
-    private void visit(ReadView view, WriteTxn txn, Table table, byte[] row, ByteBuffer value) {
+    private void visit(ReadView view, WriteTxn txn, Table table, byte[] row, ByteBuffer value, boolean mayHaveOrphans) {
         if (table == Tables.META) {
             txn.delete(table, row);
         } else if (table == Tables.HEAD) {
@@ -266,7 +267,7 @@ final class VersionIndex {
             // put.
             if (key.length > MAX_KEY_BYTES
                     || (value.hasRemaining()
-                            ? !hasOnlyOrphans(view, key)
+                            ? !(mayHaveOrphans && hasOnlyOrphans(view, key))
                             : txn.get(Tables.META, prefixed(row)) == null)) {
                 put(txn, key, HistoryKey.revision(ByteBuffer.wrap(row)), value);
             }
