@@ -52,7 +52,6 @@ final class DiscardedRanges {
     private volatile long durable;
 
     /** The keys of a table from {@code from} (inclusive) to {@code to} (exclusive). */
-    @SuppressWarnings("ArrayRecordComponent") // Ranges are never compared or modified.
     record KeyRange(Table table, byte[] from, byte[] to) {
         boolean includes(KeyRange other) {
             return Arrays.compareUnsigned(from, other.from) <= 0 && Arrays.compareUnsigned(to, other.to) >= 0;
