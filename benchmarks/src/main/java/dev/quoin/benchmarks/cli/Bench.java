@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "Suites, run as bench SUITE; the scripts in benchmarks/suites describe their arguments:",
-            "  readme         Measures the figures of the README, and prints its table.",
+            "  published      Measures the published figures, and prints their table.",
             "  table          Compares the backends with etcd under ten workloads.",
             "  costs          Measures the CPU cost of TLS, encryption and other options.",
             "  control-plane  Compares stores under a real Kubernetes control plane.",
