@@ -68,7 +68,8 @@ class SustainedTest {
         Path json = reports.resolve("report.json");
 
         int code = run("--compare a=" + etcd + ",b=" + etcd + " --rounds 2 --compressible --keys 100 --clients 2"
-                + " --connections 1 --warmup 0s --duration 100ms --period 100ms --work-dir " + work + " --json " + json);
+                + " --connections 1 --warmup 0s --duration 100ms --period 100ms --work-dir " + work + " --json "
+                + json);
 
         assertThat(code).as("%s", output).isZero();
         assertThat(Render.read(json).results())
