@@ -34,6 +34,9 @@ final class DeferredMerges {
     /** RocksDB's default, in files of level 0. */
     private static final int USUAL_MERGE = 4;
 
+    /** The number of files of a rarely read table that take the place of a usual one. */
+    private static final int SMALL_FILES = 4;
+
     /** Exceeds the lifetime of a range under kube-apiserver, which compacts every 5 minutes. */
     private static final long LAST_LEVEL_DELAY_SECONDS = 15 * 60;
 
@@ -94,13 +97,18 @@ final class DeferredMerges {
         boolean mayEnter = committedBytes > HEAVY_BYTES && freeBytes > 3 * mergeBytes;
         boolean mayStay = committedBytes > HEAVY_BYTES / 2 && freeBytes > 2 * mergeBytes;
         for (Table table : tables) {
-            boolean gains = !table.seldomRead() || hasDiscards.getAsBoolean();
+            boolean gains = !table.seldomRead() || (hasDiscards.getAsBoolean() && canKeepSmallFilesOpen(table));
             boolean defers = gains && (isOn(table) ? mayStay : mayEnter) && size.of(table) > config.fileSize();
             Mode wanted = defers ? Mode.DEFERRED : Mode.USUAL;
             if (wanted != modes.getOrDefault(table, Mode.USUAL)) {
                 modes.put(table, change(table, wanted));
             }
         }
+    }
+
+    /** A history that is no longer compacted could otherwise get so many files that each read must reopen some. */
+    private boolean canKeepSmallFilesOpen(Table table) throws RocksDBException {
+        return size.of(table) / (config.fileSize() / SMALL_FILES) < config.openFiles();
     }
 
     /** Returns the resulting mode. */
@@ -126,7 +134,7 @@ final class DeferredMerges {
     private Map<String, String> discardingOptions(boolean defers) {
         Map<String, String> options = new HashMap<>();
         // A file that crosses the border of a range is merged again with the unfinished range.
-        options.put("target_file_size_base", Long.toString(config.fileSize() / (defers ? 4 : 1)));
+        options.put("target_file_size_base", Long.toString(config.fileSize() / (defers ? SMALL_FILES : 1)));
         // RocksDB rewrites a file that has moved to the last level, even if only to clear its sequence numbers.
         options.put("bottommost_file_compaction_delay", Long.toString(defers ? LAST_LEVEL_DELAY_SECONDS : 0));
         if (config.compression() == CompressionType.LZ4_COMPRESSION) {

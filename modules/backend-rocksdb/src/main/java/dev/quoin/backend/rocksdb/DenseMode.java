@@ -121,20 +121,31 @@ final class DenseMode {
         }
     }
 
-    /** Returns the options of a dense table. */
+    /** Returns the options of a dense table. They must replace every option that {@link DeferredMerges} has set. */
     static Map<String, String> options(RocksdbConfig config, boolean seldomRead) {
         // Compression shrinks the files tenfold, but not the work of merging them. Smaller levels limit that work, and
         // so does waiting for more flushes, because merging them rewrites the whole next level.
         return Map.of(
-                "compression_per_level", "kZSTD" + ":kZSTD".repeat(NativeOptions.LEVELS - 1),
-                "compression_opts", "{level=1}",
-                "enable_blob_files", "false",
-                "level0_file_num_compaction_trigger", Integer.toString(NativeOptions.MANY_FILES),
-                "level0_slowdown_writes_trigger", Integer.toString(3 * NativeOptions.MANY_FILES),
-                "level0_stop_writes_trigger", Integer.toString(4 * NativeOptions.MANY_FILES),
-                "max_bytes_for_level_base", Long.toString(config.fileSize() / 2),
-                "target_file_size_base", Long.toString(config.fileSize() / 4),
-                "block_based_table_factory", "{block_size=" + blockBytes(config, seldomRead) + "}");
+                "compression_per_level",
+                "kZSTD" + ":kZSTD".repeat(NativeOptions.LEVELS - 1),
+                "compression_opts",
+                "{level=1}",
+                "enable_blob_files",
+                "false",
+                "bottommost_file_compaction_delay",
+                "0",
+                "level0_file_num_compaction_trigger",
+                Integer.toString(NativeOptions.MANY_FILES),
+                "level0_slowdown_writes_trigger",
+                Integer.toString(3 * NativeOptions.MANY_FILES),
+                "level0_stop_writes_trigger",
+                Integer.toString(4 * NativeOptions.MANY_FILES),
+                "max_bytes_for_level_base",
+                Long.toString(config.fileSize() / 2),
+                "target_file_size_base",
+                Long.toString(config.fileSize() / 4),
+                "block_based_table_factory",
+                "{block_size=" + blockBytes(config, seldomRead) + "}");
     }
 
     /** Returns the block size of a dense table. Larger blocks compress better, but each lookup decodes a whole one. */

@@ -22,6 +22,7 @@ class DeferredMergesTest {
     private final Map<Table, Map<String, String>> installed = new HashMap<>();
     private boolean fails;
     private boolean hasDiscards;
+    private long tableBytes = 100 * FILE;
     private final DeferredMerges merges = mergesOf(TABLES, CompressionType.LZ4_COMPRESSION);
 
     @Test
@@ -74,10 +75,37 @@ class DeferredMergesTest {
                 .containsOnlyKeys("target_file_size_base", "bottommost_file_compaction_delay");
     }
 
+    @Test
+    void rarelyReadTableGetsNoMoreSmallFilesThanCanBeOpen() throws RocksDBException {
+        hasDiscards = true;
+        DeferredMerges rarelyRead = mergesOf(List.of(RARELY_READ), CompressionType.LZ4_COMPRESSION);
+        rarelyRead.update(HEAVY, FREE);
+        tableBytes = 128 * FILE;
+        rarelyRead.update(HEAVY, FREE);
+        assertThat(installed.get(RARELY_READ)).containsEntry("target_file_size_base", Long.toString(FILE));
+    }
+
+    /** This class changes no option of a dense store, so one that the switch does not replace would stay. */
+    @Test
+    void denseOptionsReplaceAllDeferredOnes() throws RocksDBException {
+        hasDiscards = true;
+        mergesOf(List.of(TABLES.getFirst(), RARELY_READ), CompressionType.LZ4_COMPRESSION)
+                .update(HEAVY, FREE);
+        assertThat(installed)
+                .hasSize(2)
+                .allSatisfy((table, options) -> assertThat(
+                                DenseMode.options(config(CompressionType.LZ4_COMPRESSION), table.seldomRead())
+                                        .keySet())
+                        .containsAll(options.keySet()));
+    }
+
     private DeferredMerges mergesOf(List<Table> tables, CompressionType compression) {
-        RocksdbConfig config = new RocksdbConfig(
+        return new DeferredMerges(tables, config(compression), _ -> tableBytes, () -> hasDiscards, this::install);
+    }
+
+    private static RocksdbConfig config(CompressionType compression) {
+        return new RocksdbConfig(
                 8 * FILE, FILE, FILE, 32 << 10, FILE, 2 << 10, compression, false, 10, 2, 512, Optional.empty());
-        return new DeferredMerges(tables, config, _ -> 100 * FILE, () -> hasDiscards, this::install);
     }
 
     /** Like RocksDB, installs the options before it fails to write them to a file. */
