@@ -29,7 +29,8 @@ public final class Backup implements AutoCloseable {
     /** The chunks of a large file. Fewer messages cost less CPU, mainly in the client. */
     private static final int LARGE_CHUNK_BYTES = 256 << 10;
 
-    private static final long LARGE_FILE_BYTES = 32 << 20;
+    /** Smaller files keep etcd's chunks, which a client's limit on the size of a message may rely on. */
+    private static final long LARGE_FILE_BYTES = 256 << 20;
 
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 

@@ -32,7 +32,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a store survives a round trip through etcd's snapshot format. */
@@ -98,11 +97,10 @@ class BackupTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 32", "33, 256"})
-    void clientGetsLargerChunksOfALargeFile(int mebibytes, int chunkKibibytes) {
-        try (Backup backup = Backup.of(storeOf(mebibytes))) {
-            assertThat(backup.next().remaining()).isEqualTo(chunkKibibytes << 10);
+    @Test
+    void clientGetsEtcdsChunksOfAnOrdinaryFile() {
+        try (Backup backup = Backup.of(storeOf(33))) {
+            assertThat(backup.next().remaining()).isEqualTo(32 << 10);
         }
     }
 
