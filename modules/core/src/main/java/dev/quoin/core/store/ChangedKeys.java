@@ -34,6 +34,9 @@ final class ChangedKeys implements AutoCloseable {
     /** The revision that the log has been read up to. */
     private long reached;
 
+    /** The mean number of rows of the revisions that have been read completely. */
+    private long rowsPerRevision = 1;
+
     ChangedKeys(StoreView view, KeyRange range, long revision) {
         this.range = range;
         this.revision = revision;
@@ -46,7 +49,7 @@ final class ChangedKeys implements AutoCloseable {
 
     /** Estimates the number of unread rows from the mean size of the revisions so far. */
     long unreadRows() {
-        return (lastRevision - reached) * Math.max(1, Math.ceilDiv(readRows, Math.max(1, reached - revision)));
+        return (lastRevision - reached) * rowsPerRevision;
     }
 
     /** Reads up to {@code maxRows} more rows, and returns true if the collection is complete. */
@@ -64,11 +67,19 @@ final class ChangedKeys implements AutoCloseable {
         if (bytes > maxBytes) {
             versions.clear();
         } else if (on) {
-            reached = LogRow.revision(rows.key());
+            reach(LogRow.revision(rows.key()));
             return false;
         }
         close();
         return bytes <= maxBytes;
+    }
+
+    private void reach(long current) {
+        long completed = current - revision - 1;
+        if (current > reached && completed > 0) {
+            rowsPerRevision = Math.ceilDiv(readRows, completed);
+        }
+        reached = current;
     }
 
     /** Returns false if a row cannot have superseded a version that is visible at the revision. */

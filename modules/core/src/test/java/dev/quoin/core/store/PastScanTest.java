@@ -64,6 +64,26 @@ class PastScanTest {
     }
 
     @Test
+    void oneLargeRevisionDoesNotMakeAListPassEveryDeletedKey() {
+        put(key(15_000) + "/kept");
+        churn(0, 30_000);
+        long revision = store.revision();
+        NavigableMap<String, Long> expected = new TreeMap<>(model);
+        StoreTxn large = store.begin();
+        for (int i = 0; i < 4000; i++) {
+            large.put(Keys.ofLong(i), Keys.EMPTY, 0, 0, 0);
+        }
+        commit(large);
+        for (int i = 0; i < 100; i++) {
+            put("other");
+        }
+
+        long before = backend.reads();
+        requireList(revision, expected, false);
+        assertThat(backend.reads() - before).isLessThan(15_000);
+    }
+
+    @Test
     void fewDeletedKeysDoNotMakeAListReadALongLog() {
         put(key(1000));
         churn(0, 1000);
