@@ -31,9 +31,14 @@ final class StatusCommand {
         FileWork.done("stat", () -> {
             DiskFile content = SnapshotInput.open(file, given);
             FileStatus status;
-            try (EtcdFile read = EtcdFile.open(file, content, SnapshotChecksum.size(content));
+            int checksumBytes = SnapshotChecksum.size(content);
+            try (EtcdFile read = EtcdFile.open(file, content, checksumBytes);
                     Progress _ = Progress.elapsedAtTerminal(with.messages(), "checking " + file)) {
                 status = FileStatus.of(read);
+                // Pages have no checksums, so only this finds a damaged value, which a restore would refuse.
+                if (checksumBytes > 0) {
+                    SnapshotChecksum.verify(file, content);
+                }
             }
             output.print(values(status));
         });

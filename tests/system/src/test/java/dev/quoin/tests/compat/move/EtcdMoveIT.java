@@ -110,6 +110,26 @@ class EtcdMoveIT {
         }
     }
 
+    @Test
+    void statusRefusesEachDamageThatRestoreRefuses() throws Exception {
+        Path file = folder.resolve("snapshot.db");
+        snapshot(quoin(folder.resolve("quoin"), "rocksdb"), file);
+        byte[] intact = Files.readAllBytes(file);
+        Path bin = ServerProgram.underTest().executable().getParent();
+        // The padding of the first meta page, the middle of the data, and the checksum
+        for (int position : new int[] {1000, intact.length / 2, intact.length - 1}) {
+            byte[] damaged = intact.clone();
+            damaged[position] ^= 1;
+            Files.write(file, damaged);
+            for (String tool : List.of("quoinutl", "../compat/bin/etcdutl")) {
+                List<String> words = List.of(bin.resolve(tool).toString(), "snapshot", "status", file.toString());
+                CommandResult result = new Command(words).run("", TIMEOUT);
+                assertThat(result.exitCode()).as("%s, byte %d", tool, position).isOne();
+                assertThat(result.errors()).contains(file.toString());
+            }
+        }
+    }
+
     /** The snapshot of a large store has its leaves in another order. {@code snapshot status} runs bbolt's check. */
     @Test
     void oldAndNewEtcdRestoreTheLayoutOfALargeStore() throws Exception {
