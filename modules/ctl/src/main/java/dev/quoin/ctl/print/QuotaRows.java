@@ -34,7 +34,7 @@ final class QuotaRows {
         return List.of(
                 LimitText.target(rule),
                 LimitText.limits(rule),
-                rule.getExpiresMillis() == 0 ? "removed" : LimitText.end(rule),
+                rule.getExpiresMillis() == 0 ? "no end" : LimitText.end(rule),
                 Long.toString(usage.getWatches()),
                 Long.toString(usage.getDelayed()),
                 Long.toString(usage.getRejected()));
