@@ -311,6 +311,18 @@ class LauncherTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"raft, '', 10000", "raft, utl, 100000", "other, '', 100000"})
+    void shortensProfilingOnlyIfTheCacheDelaysIt(String cache, String command, int calls) throws Exception {
+        write("lib/shipped-plugins", "raft\n");
+        write("lib/jvm.options", "");
+        write("plugins/raft/raft.jar", "");
+        write("lib/aot/" + cache + ".aot", "");
+        Map<String, String> variables = Map.of("java", dir + "/jdk/bin/java", "command", command);
+        assertThat(run("choose memory jars given-options plugin-files module-path java-options", "\"$*\"", variables))
+                .contains("-XX:Tier4InvocationThreshold=" + calls + " ");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         // default backend, selected backend, caches, role, QUOIN_MAKE_CACHE, cache, backends in layers
         "rocksdb, rocksdb, rocksdb, member, '', rocksdb, ''",
