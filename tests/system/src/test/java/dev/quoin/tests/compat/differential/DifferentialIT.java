@@ -46,7 +46,7 @@ class DifferentialIT {
     private boolean hasTinyStructures;
     private Ports underTest;
 
-    /** Whether each seed with tiny structures has had generations and hits in the record cache. */
+    /** Records whether each seed with tiny structures has had generations and hits in the record cache. */
     private final List<Boolean> reached = new ArrayList<>();
 
     @Test
