@@ -26,6 +26,9 @@ public final class LoadGenerator implements AutoCloseable {
     private static final int FILL_TXN_OPS = 64;
     private static final int FILL_TXN_BYTES = 1 << 19;
 
+    /** The size of all clients' transactions together. Each client keeps its request in the heap. */
+    private static final int FILL_BYTES = 1 << 25;
+
     private final List<GrpcConnection> connections = new ArrayList<>();
     private final LoadShape shape;
     private final ValuePool values;
@@ -68,7 +71,8 @@ public final class LoadGenerator implements AutoCloseable {
 
     /** Writes every key once, in batched transactions from all clients concurrently. */
     public PhaseResult fill(Duration atMost) throws IOException {
-        int fitting = FILL_TXN_BYTES / (shape.valueBytes() + KeySpace.KEY_BYTES);
+        int fitting =
+                Math.min(FILL_TXN_BYTES, FILL_BYTES / shape.clients()) / (shape.valueBytes() + KeySpace.KEY_BYTES);
         int batch = (int) Math.min(shape.keys(), Math.clamp(fitting, 1, FILL_TXN_OPS));
         long requests = (shape.keys() + batch - 1) / batch;
         Operation fill = new Requests(shape).fill(batch);
