@@ -22,6 +22,11 @@ public final class SnapshotChecksum {
         return file.size() % BLOCK == Backup.TRAILER ? Backup.TRAILER : 0;
     }
 
+    /** Returns true if the file has the size of a database, with or without a checksum. */
+    public static boolean hasValidSize(DiskFile file) throws IOException {
+        return file.size() % BLOCK == size(file);
+    }
+
     /**
      * Verifies a file against its trailing checksum.
      *

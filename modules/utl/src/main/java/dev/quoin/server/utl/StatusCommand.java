@@ -1,5 +1,6 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.print.Progress;
@@ -38,7 +39,16 @@ final class StatusCommand {
                 // Pages have no checksums, so only this finds a damaged value, which a restore would refuse.
                 if (checksumBytes > 0) {
                     SnapshotChecksum.verify(file, content);
+                } else if (!SnapshotChecksum.hasValidSize(content)) {
+                    throw new ConfigException(
+                            file + " has lost or gained bytes at its end, so its checksum is missing");
                 }
+            }
+            if (checksumBytes == 0 && !ExitStyle.isEtcds()) {
+                with.messages()
+                        .println(
+                                file
+                                        + " has no checksum: its values were not verified, and a restore needs --skip-hash-check");
             }
             output.print(values(status));
         });

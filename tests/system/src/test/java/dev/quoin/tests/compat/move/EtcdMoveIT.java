@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -116,18 +117,28 @@ class EtcdMoveIT {
         snapshot(quoin(folder.resolve("quoin"), "rocksdb"), file);
         byte[] intact = Files.readAllBytes(file);
         Path bin = ServerProgram.underTest().executable().getParent();
+        List<byte[]> damages = new ArrayList<>();
         // The padding of the first meta page, the middle of the data, and the checksum
         for (int position : new int[] {1000, intact.length / 2, intact.length - 1}) {
-            byte[] damaged = intact.clone();
-            damaged[position] ^= 1;
+            damages.add(intact.clone());
+            damages.getLast()[position] ^= 1;
+        }
+        for (int change : new int[] {-33, -31, -1, 1, 32}) {
+            damages.add(Arrays.copyOf(intact, intact.length + change));
+        }
+        for (byte[] damaged : damages) {
             Files.write(file, damaged);
             for (String tool : List.of("quoinutl", "../compat/bin/etcdutl")) {
                 List<String> words = List.of(bin.resolve(tool).toString(), "snapshot", "status", file.toString());
                 CommandResult result = new Command(words).run("", TIMEOUT);
-                assertThat(result.exitCode()).as("%s, byte %d", tool, position).isOne();
+                assertThat(result.exitCode())
+                        .as("%s, byte %d", tool, Arrays.mismatch(intact, damaged))
+                        .isOne();
                 assertThat(result.errors()).contains(file.toString());
             }
         }
+        Files.write(file, Arrays.copyOf(intact, intact.length - 32));
+        assertThat(quoinutl("snapshot", "status", file.toString()).errors()).contains("has no checksum");
     }
 
     /** The snapshot of a large store has its leaves in another order. {@code snapshot status} runs bbolt's check. */
