@@ -161,14 +161,13 @@ final class DiscardedRanges {
         }
     }
 
-    /** Estimates the bytes of a table's files that belong to its latest range. */
+    /** Estimates the bytes of a table's files that belong to its latest range. The size of its blobs is unknown. */
     long remainder(ColumnFamilyHandle family) throws RocksDBException {
         Committed discard = latest.get(family);
         if (discard == null) {
             return 0;
         }
-        long bytes = db.getLongProperty(family, FILE_BYTES) + db.getLongProperty(family, BLOB_BYTES);
-        return (long) (bytes * remainingShare(family, discard.range));
+        return (long) (db.getLongProperty(family, FILE_BYTES) * remainingShare(family, discard.range));
     }
 
     private double remainingShare(ColumnFamilyHandle family, KeyRange range) throws RocksDBException {
@@ -185,13 +184,15 @@ final class DiscardedRanges {
         boolean compact(ColumnFamilyHandle family, KeyRange range) throws RocksDBException;
     }
 
-    /** Compacts each unneeded range once, if much of it remains in level 0 or in files that have other records too. */
+    /** Compacts each unneeded range once, unless little of it remains. Even a small remainder can hold large blobs. */
     void compactRemainders(Compactor compactor) throws RocksDBException {
         for (Map.Entry<ColumnFamilyHandle, Committed> entry : latest.entrySet()) {
             Committed discard = entry.getValue();
             if (discard.isUnneeded && !discard.isFreed) {
-                discard.isFreed = remainder(entry.getKey()) < MIN_COMPACTED_BYTES
-                        || compactor.compact(entry.getKey(), discard.range);
+                ColumnFamilyHandle family = entry.getKey();
+                boolean isSmall =
+                        db.getLongProperty(family, BLOB_BYTES) == 0 && remainder(family) < MIN_COMPACTED_BYTES;
+                discard.isFreed = isSmall || compactor.compact(family, discard.range);
             }
         }
     }

@@ -100,18 +100,26 @@ final class DiskSpaceGuard {
         return Math.min(MAX_COMPACTION_STEP, directory.toFile().getTotalSpace() / SHARE_AT_ONCE);
     }
 
+    /** Returns true if a compaction fits, of which about {@code left} bytes survive. */
+    boolean fits(long left) {
+        return needed(left) <= usable();
+    }
+
+    private long needed(long left) {
+        return Math.min(left, 2 * maxCompactionStep()) + kept();
+    }
+
     /**
      * Lifts the space limit before a full compaction, which runs in steps. Throws if too little space is free.
      *
      * @param left the estimated number of bytes that survive the compaction
      */
     void allow(long left) {
-        long needed = Math.min(left, 2 * maxCompactionStep()) + kept();
-        if (needed > usable()) {
+        if (!fits(left)) {
             throw new StorageException(
                     Kind.FULL,
-                    directory + ": No space left on device: a compaction needs " + needed + " bytes, and " + usable()
-                            + " are free");
+                    directory + ": No space left on device: a compaction needs " + needed(left) + " bytes, and "
+                            + usable() + " are free");
         }
         files.setMaxAllowedSpaceUsage(2 * LIMIT_OFFSET);
     }

@@ -64,22 +64,48 @@ final class Maintenance {
         if (!diskSpace.isTight()) {
             return;
         }
-        for (ColumnFamilyHandle family : store.families().all()) {
-            try {
+        try {
+            compactDiscardedRanges();
+            for (ColumnFamilyHandle family : store.families().all()) {
                 LiveDataEstimate files = LiveDataEstimate.ofFiles(store.db(), family);
                 long left = left(family, files);
-                if (files.bytes() > MIN_COMPACTED_BYTES && left < files.bytes() / 2) {
+                if (files.bytes() > MIN_COMPACTED_BYTES && left < files.bytes() / 2 && diskSpace.fits(left)) {
                     reclaim(List.of(family), left);
                 }
-            } catch (RocksDBException e) {
-                throw store.error(e);
-            } catch (StorageException e) {
-                if (e.kind() != StorageException.Kind.FULL) {
-                    throw e;
-                }
-                // The next sync retries. By then, more data may be deleted or more space may be free.
             }
+        } catch (RocksDBException e) {
+            throw store.error(e);
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.FULL) {
+                throw e;
+            }
+            // The next sync retries. By then, more data may be deleted or more space may be free.
         }
+    }
+
+    /** Frees the discarded blobs, which no estimate includes. This copies no blobs, so it may use the reserve. */
+    private void compactDiscardedRanges() throws RocksDBException {
+        discards.compactRemainders((family, range) -> {
+            long left = store.db().getLongProperty(family, "rocksdb.live-sst-files-size") - discards.remainder(family);
+            if (!diskSpace.fits(left)) {
+                return false;
+            }
+            try {
+                diskSpace.allow(left);
+                return compactDiscarded(family, range);
+            } finally {
+                diskSpace.refresh();
+            }
+        });
+    }
+
+    /** Compacts a discarded range. Returns false if a write stall prevents that. */
+    boolean compactDiscarded(ColumnFamilyHandle family, DiscardedRanges.KeyRange range) throws RocksDBException {
+        boolean hasTombstone = discards.writeTombstone(family);
+        if (hasTombstone) {
+            compact(family, range.from(), range.to());
+        }
+        return hasTombstone;
     }
 
     StorageStats stats(Meter commits, Meter syncs) {
@@ -150,6 +176,7 @@ final class Maintenance {
 
     void reclaim() {
         try {
+            compactDiscardedRanges();
             long left = 0;
             for (ColumnFamilyHandle family : store.families().all()) {
                 left += left(family, LiveDataEstimate.ofFiles(store.db(), family));

@@ -156,14 +156,9 @@ final class TombstoneCleaner {
     private boolean freeDiscarded() throws RocksDBException {
         discards.unlink();
         if (bytesInLastPeriod < QUIET_BYTES) {
-            discards.compactRemainders((family, range) -> {
-                boolean compacts = fits(RewriteEstimate.of(store.db(), family, range.from(), range.to()))
-                        && discards.writeTombstone(family);
-                if (compacts) {
-                    maintenance.compact(family, range.from(), range.to());
-                }
-                return compacts;
-            });
+            discards.compactRemainders(
+                    (family, range) -> fits(RewriteEstimate.of(store.db(), family, range.from(), range.to()))
+                            && maintenance.compactDiscarded(family, range));
         }
         return false;
     }

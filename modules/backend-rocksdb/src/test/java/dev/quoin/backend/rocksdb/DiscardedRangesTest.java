@@ -2,6 +2,7 @@ package dev.quoin.backend.rocksdb;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
@@ -136,12 +137,76 @@ class DiscardedRangesTest implements StorageFixture {
         try (StorageBackend backend = open()) {
             long full = backend.stats().diskBytes();
             assertThat(full).as("level 0 is never unlinked").isGreaterThan(RECORDS * 300L);
-            long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-            while (backend.stats().diskBytes() > full / 4 && System.nanoTime() - deadline < 0) {
-                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
-            }
+            awaitDiskBytes(backend, full / 4);
             assertThat(Records.all(backend, TWO)).hasSize(100);
         }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void quietStoreFreesFewLargeValuesBesideManySmallOnes() {
+        try (StorageBackend backend = open()) {
+            long full = fillLargeAndSmall(backend);
+            discardLarge(backend);
+            awaitDiskBytes(backend, full / 2);
+            assertThat(Records.all(backend, TWO)).hasSize(RECORDS);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeFreesFewLargeValuesAtOnce() throws Exception {
+        assumeTrue(
+                run("mount", "-t", "tmpfs", "-o", "size=80m", "tmpfs", directory.toString()),
+                "this user may not mount a file system");
+        try (StorageBackend backend = open()) {
+            long full = fillLargeAndSmall(backend);
+            Files.write(
+                    directory.resolve("ballast"),
+                    new byte[(int) directory.toFile().getUsableSpace() - (20 << 20)]);
+            discardLarge(backend);
+            assertThat(backend.stats().diskBytes()).isLessThan(full / 2);
+            assertThat(Records.all(backend, TWO)).hasSize(RECORDS);
+        } finally {
+            var _ = run("umount", "-l", directory.toString());
+        }
+    }
+
+    private static boolean run(String... command) throws IOException, InterruptedException {
+        return new ProcessBuilder(command).start().waitFor() == 0;
+    }
+
+    /** Returns the size of the store. The large values go to blob files. */
+    private long fillLargeAndSmall(StorageBackend backend) {
+        Random random = new Random(2);
+        try (WriteTxn txn = backend.begin()) {
+            for (int i = 0; i < 24; i++) {
+                byte[] value = new byte[1 << 20];
+                random.nextBytes(value);
+                txn.put(TWO, new byte[] {'a', (byte) i}, value);
+            }
+            txn.commit(1);
+        }
+        fill(backend);
+        return backend.stats().diskBytes();
+    }
+
+    private static void discardLarge(StorageBackend backend) {
+        try (WriteTxn txn = backend.begin()) {
+            assertThat(txn.discard(TWO, new byte[] {'a'}, new byte[] {'b'}, 1)).isNull();
+            txn.commit(2);
+        }
+        backend.sync();
+    }
+
+    private static void awaitDiskBytes(StorageBackend backend, long atMost) {
+        long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        while (backend.stats().diskBytes() > atMost && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        }
+        assertThat(backend.stats().diskBytes()).isLessThanOrEqualTo(atMost);
     }
 
     private void fill(StorageBackend backend) {
