@@ -16,6 +16,7 @@ var (
 	namedClasses = []rewrite{
 		{regexp.MustCompile(`there is no connection available`), "there is no connection available"},
 		{regexp.MustCompile(`REFUSED_STREAM|Stream refused`), "REFUSED_STREAM"},
+		{regexp.MustCompile(`the access of this stream has expired`), "the access of this stream has expired"},
 		{regexp.MustCompile(`etcdserver: request timed out`), "etcdserver: request timed out"},
 		{regexp.MustCompile(`lease was lost|session is expired|lease not found|(^|stepped down: )context canceled$`), "lease lost"},
 		{regexp.MustCompile(`(?i)deadline.?exceeded|TimeoutException|handshake timeout|i/o timeout`), "deadline exceeded"},

@@ -16,6 +16,8 @@ const (
 	unexpectedKind    = "unexpected"
 	// onlyThatMember limits a row of the table to the clients that know only the sick member.
 	onlyThatMember = "for a client of only that member"
+	// onlyExternalUsers marks a row that applies to every incident, but only to the users that etcd does not have.
+	onlyExternalUsers = "for an external user"
 )
 
 var (
@@ -28,10 +30,13 @@ var (
 type occurrence struct{ incident, class string }
 
 // expectedErrors has the errors of etcd and Quoin's documented differences, for each kind of incident.
-type expectedErrors struct{ etcd, documented, documentedIfSick map[occurrence]bool }
+type expectedErrors struct {
+	etcd, documented, documentedIfSick map[occurrence]bool
+	documentedIfExternal               []string
+}
 
 func loadExpectedErrors(repository string) (*expectedErrors, error) {
-	e := &expectedErrors{map[occurrence]bool{}, map[occurrence]bool{}, map[occurrence]bool{}}
+	e := &expectedErrors{map[occurrence]bool{}, map[occurrence]bool{}, map[occurrence]bool{}, nil}
 	list, err := os.ReadFile(filepath.Join(repository, etcdErrorsFile))
 	if err != nil {
 		return nil, err
@@ -57,6 +62,9 @@ func loadExpectedErrors(repository string) (*expectedErrors, error) {
 	for _, row := range differenceRow.FindAllStringSubmatch(table, -1) {
 		if strings.TrimSpace(row[3]) == "" {
 			return nil, fmt.Errorf("%s gives no reason for %q", compatibilityFile, row[1])
+		}
+		if strings.Contains(row[2], onlyExternalUsers) {
+			e.documentedIfExternal = append(e.documentedIfExternal, classify(row[1]))
 		}
 		documented := e.documented
 		if strings.Contains(row[2], onlyThatMember) {
@@ -115,7 +123,7 @@ func (e *expectedErrors) judge(results []*trialResult) {
 			classes := a.errorClasses()
 			for _, class := range slices.Sorted(maps.Keys(classes)) {
 				inKind := occurrence{kindOf(r.Incident), class}
-				if !given[occurrence{r.Incident, class}] && !e.etcd[inKind] && !e.isDocumented(inKind, a.Layout) {
+				if !given[occurrence{r.Incident, class}] && !e.etcd[inKind] && !e.isDocumented(inKind, a.Layout, r.Auth) {
 					a.findf(unexpectedKind, "etcd does not give the error %q, and %s does not list it; an example is: %s",
 						class, compatibilityFile, classes[class])
 				}
@@ -124,8 +132,9 @@ func (e *expectedErrors) judge(results []*trialResult) {
 	}
 }
 
-func (e *expectedErrors) isDocumented(o occurrence, layout string) bool {
-	return e.documented[o] || e.documentedIfSick[o] && (layout == layoutSick || layout == layoutLeader)
+func (e *expectedErrors) isDocumented(o occurrence, layout, auth string) bool {
+	return e.documented[o] || e.documentedIfSick[o] && (layout == layoutSick || layout == layoutLeader) ||
+		auth == authExternal && slices.Contains(e.documentedIfExternal, o.class)
 }
 
 // unlisted returns the lines that etcd's list of errors lacks.

@@ -68,3 +68,18 @@ func TestRestartMayCostOnlyTheLeasesOfThatMembersOwnClients(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnExternalUsersWatchMayEndWithItsToken(t *testing.T) {
+	expected, err := loadExpectedErrors("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const text = "EtcdException: auth: the access of this stream has expired or was revoked"
+	for _, auth := range authMethods {
+		a := &applicationResult{Errors: map[string][]int64{text: {0}}}
+		expected.judge([]*trialResult{{Incident: "transfer", Auth: auth, Applications: []*applicationResult{a}}})
+		if accepted := len(a.Findings) == 0; accepted != (auth == authExternal) {
+			t.Errorf("%s: got the findings %v", auth, a.Findings)
+		}
+	}
+}
