@@ -161,13 +161,19 @@ final class DiscardedRanges {
         }
     }
 
-    /** Estimates the bytes of a table's files that belong to its latest range. The size of its blobs is unknown. */
+    /** Estimates the bytes of a table's files that belong to its latest range. Blobs are assumed to spread evenly. */
     long remainder(ColumnFamilyHandle family) throws RocksDBException {
         Committed discard = latest.get(family);
         if (discard == null) {
             return 0;
         }
-        return (long) (db.getLongProperty(family, FILE_BYTES) * remainingShare(family, discard.range));
+        long bytes = db.getLongProperty(family, FILE_BYTES) + db.getLongProperty(family, BLOB_BYTES);
+        return (long) (bytes * remainingShare(family, discard.range));
+    }
+
+    /** Estimates the bytes of a table that survive the compaction of a range, without blobs. */
+    long tableBytesOutside(ColumnFamilyHandle family, KeyRange range) throws RocksDBException {
+        return (long) (db.getLongProperty(family, FILE_BYTES) * (1 - remainingShare(family, range)));
     }
 
     private double remainingShare(ColumnFamilyHandle family, KeyRange range) throws RocksDBException {

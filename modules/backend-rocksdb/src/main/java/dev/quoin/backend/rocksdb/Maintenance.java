@@ -64,29 +64,28 @@ final class Maintenance {
         if (!diskSpace.isTight()) {
             return;
         }
-        try {
-            compactDiscardedRanges();
-            for (ColumnFamilyHandle family : store.families().all()) {
+        for (ColumnFamilyHandle family : store.families().all()) {
+            try {
                 LiveDataEstimate files = LiveDataEstimate.ofFiles(store.db(), family);
                 long left = left(family, files);
-                if (files.bytes() > MIN_COMPACTED_BYTES && left < files.bytes() / 2 && diskSpace.fits(left)) {
+                if (files.bytes() > MIN_COMPACTED_BYTES && left < files.bytes() / 2) {
                     reclaim(List.of(family), left);
                 }
+            } catch (RocksDBException e) {
+                throw store.error(e);
+            } catch (StorageException e) {
+                if (e.kind() != StorageException.Kind.FULL) {
+                    throw e;
+                }
+                // The next sync retries. By then, more data may be deleted or more space may be free.
             }
-        } catch (RocksDBException e) {
-            throw store.error(e);
-        } catch (StorageException e) {
-            if (e.kind() != StorageException.Kind.FULL) {
-                throw e;
-            }
-            // The next sync retries. By then, more data may be deleted or more space may be free.
         }
     }
 
-    /** Frees the discarded blobs, which no estimate includes. This copies no blobs, so it may use the reserve. */
+    /** Frees the discarded blobs, whose size can only be guessed. This copies no blobs, so it needs little space. */
     private void compactDiscardedRanges() throws RocksDBException {
         discards.compactRemainders((family, range) -> {
-            long left = store.db().getLongProperty(family, "rocksdb.live-sst-files-size") - discards.remainder(family);
+            long left = discards.tableBytesOutside(family, range);
             if (!diskSpace.fits(left)) {
                 return false;
             }

@@ -157,16 +157,21 @@ class DiscardedRangesTest implements StorageFixture {
     @Test
     @Tag("full")
     @Tag("gate")
-    void nearlyFullVolumeFreesFewLargeValuesAtOnce() throws Exception {
+    void reclaimFreesLargeValuesThatWouldNotFitOnTheVolumeAgain() throws Exception {
         assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=80m", "tmpfs", directory.toString()),
+                run("mount", "-t", "tmpfs", "-o", "size=320m", "tmpfs", directory.toString()),
                 "this user may not mount a file system");
         try (StorageBackend backend = open()) {
             long full = fillLargeAndSmall(backend);
-            Files.write(
-                    directory.resolve("ballast"),
-                    new byte[(int) directory.toFile().getUsableSpace() - (20 << 20)]);
+            String ballast = Long.toString(directory.toFile().getUsableSpace() - (35 << 20));
+            assertThat(run(
+                            "fallocate",
+                            "-l",
+                            ballast,
+                            directory.resolve("ballast").toString()))
+                    .isTrue();
             discardLarge(backend);
+            backend.reclaim();
             assertThat(backend.stats().diskBytes()).isLessThan(full / 2);
             assertThat(Records.all(backend, TWO)).hasSize(RECORDS);
         } finally {
