@@ -2,6 +2,7 @@ package dev.quoin.benchmarks.compare;
 
 import dev.quoin.benchmarks.http2.BlockingCall;
 import dev.quoin.benchmarks.http2.GrpcConnection;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.CompactionRequest;
 import dev.quoin.protocol.rpc.StatusRequest;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Compacts as kube-apiserver does: after each interval, to the revision at the start of that interval. */
 final class PeriodicCompaction implements AutoCloseable {
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
     private final GrpcConnection connection;
     private final Thread thread;
     private volatile @Nullable IOException failure;
@@ -30,10 +33,7 @@ final class PeriodicCompaction implements AutoCloseable {
                 long revision = revision(member);
                 Thread.sleep(Duration.ofNanos(due - System.nanoTime()));
                 if (revision > compacted) {
-                    BlockingCall.make(
-                            member,
-                            EtcdMethods.KV_COMPACT,
-                            CompactionRequest.newBuilder().setRevision(revision).build());
+                    compact(member, revision);
                     compacted = revision;
                 }
             }
@@ -41,6 +41,23 @@ final class PeriodicCompaction implements AutoCloseable {
             failure = e;
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Repeats a compaction that an overloaded member refuses, so that all servers keep the same history. */
+    private static void compact(GrpcConnection member, long revision) throws IOException, InterruptedException {
+        CompactionRequest request =
+                CompactionRequest.newBuilder().setRevision(revision).build();
+        while (true) {
+            try {
+                BlockingCall.make(member, EtcdMethods.KV_COMPACT, request);
+                return;
+            } catch (IOException e) {
+                if (!String.valueOf(e.getMessage()).contains(EtcdError.REQUEST_TOO_MANY_REQUESTS.text())) {
+                    throw e;
+                }
+                Thread.sleep(RETRY_DELAY);
+            }
         }
     }
 
