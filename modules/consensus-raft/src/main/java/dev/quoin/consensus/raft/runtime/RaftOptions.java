@@ -88,8 +88,8 @@ record RaftOptions(
                 .key(
                         "max-apply-gap",
                         ConfigType.INTEGER,
-                        // This is about 1 s of writes at full load. A follower that has just started can lag this far.
-                        "25000",
+                        // About 5 s of writes at full load. A shorter backlog is applied before a request times out.
+                        "100000",
                         "Apply backlog, in entries, above which requests are refused.",
                         ConfigRange.atLeast("1"))
                 .key(

@@ -25,9 +25,19 @@ class ApplyGapTest {
         assertThat(takenDuringTheApplyOf(100, "5", Priority.URGENT)).isFalse();
     }
 
-    /** Returns true if the member accepts a proposal while it applies the first entry of a committed batch. */
+    @Test
+    void acceptsByDefaultAfterTwoSecondsOfFullLoad() {
+        assertThat(takenDuringTheApplyOf(40_000, Map.of("max-proposals", "65536"), Priority.NORMAL))
+                .isTrue();
+    }
+
     private static boolean takenDuringTheApplyOf(int entries, String gap, Priority priority) {
-        SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of("max-apply-gap", gap), 1);
+        return takenDuringTheApplyOf(entries, Map.of("max-apply-gap", gap), priority);
+    }
+
+    /** Returns true if the member accepts a proposal while it applies the first entry of a committed batch. */
+    private static boolean takenDuringTheApplyOf(int entries, Map<String, String> config, Priority priority) {
+        SimCluster cluster = new SimCluster(1, new RaftProvider(), config, 1);
         cluster.startAll();
         SimMember member = cluster.awaitLeader();
         List<Boolean> taken = new ArrayList<>();
