@@ -12,12 +12,21 @@ import dev.quoin.consensus.raft.runtime.member.LoggedChanges;
 import dev.quoin.consensus.raft.runtime.member.Memberships;
 import dev.quoin.consensus.raft.wal.LogStore;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The status that the raft thread publishes once per round. Any thread can read it without blocking. */
 final class PublishedStatus {
     private static final int URGENT_SHARE = 2;
+
+    /**
+     * If entries wait this long to be applied, a new write could time out, which tells its client less than a refusal.
+     */
+    private static final long SLOW_APPLY_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The limit of the backlog while entries wait that long. */
+    private static final long SLOW_APPLY_GAP = 25_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(PublishedStatus.class);
 
@@ -43,6 +52,12 @@ final class PublishedStatus {
 
     /** The index of the last membership change in the log. May be 0 if that change is committed. */
     private volatile long loggedChange;
+
+    /** The committed entry whose wait for the apply thread is being timed. */
+    private long timedIndex;
+
+    private long timedSince;
+    private long lastWaitNanos;
 
     private boolean reportedOverloaded;
     private volatile boolean overloaded;
@@ -175,7 +190,7 @@ final class PublishedStatus {
         }
     }
 
-    void publish(RaftNode node, long applied) {
+    void publish(RaftNode node, long applied, long now) {
         boolean leads = node.role() == Role.LEADER;
         boolean wasAlone = alone && aloneTerm == node.term();
         ConfState config = node.config();
@@ -199,8 +214,10 @@ final class PublishedStatus {
         // in the round that appends it, so no other member can have applied it yet.
         readSafe = alone && applied >= aloneFrom && !node.hasPendingConfChange();
         long gap = node.committed() - applied;
-        overloadedForUrgent = gap > URGENT_SHARE * maxApplyGap;
-        overloaded = gap > maxApplyGap;
+        boolean isSlow = timeApplyWait(node.committed(), applied, now) > SLOW_APPLY_NANOS;
+        long limit = isSlow ? Math.min(maxApplyGap, SLOW_APPLY_GAP) : maxApplyGap;
+        overloadedForUrgent = gap > URGENT_SHARE * limit;
+        overloaded = gap > limit;
         publishExtent(node);
         status = new ConsensusStatus(
                 node.term(),
@@ -214,6 +231,16 @@ final class PublishedStatus {
                 log.bytes(),
                 membership,
                 leads && !alone ? matches(node) : Map.of());
+    }
+
+    /** Times one committed entry after another, and returns the longer of the last two waits. */
+    private long timeApplyWait(long committed, long applied, long now) {
+        if (applied >= timedIndex) {
+            lastWaitNanos = timedIndex == 0 ? 0 : now - timedSince;
+            timedIndex = committed;
+            timedSince = now;
+        }
+        return Math.max(lastWaitNanos, now - timedSince);
     }
 
     /** Logs a change of the overload state. Called on each tick, which limits the rate of log lines. */

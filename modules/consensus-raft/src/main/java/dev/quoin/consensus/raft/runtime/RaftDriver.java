@@ -399,7 +399,7 @@ final class RaftDriver {
     }
 
     private void publish() {
-        published.publish(node, applied);
+        published.publish(node, applied, work.now());
         published.setIsolated(contact.isIsolated());
     }
 

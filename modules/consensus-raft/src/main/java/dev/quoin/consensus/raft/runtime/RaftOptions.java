@@ -88,7 +88,7 @@ record RaftOptions(
                 .key(
                         "max-apply-gap",
                         ConfigType.INTEGER,
-                        // About 5 s of writes at full load. A shorter backlog is applied before a request times out.
+                        // About 5 s of writes at full load. A member that applies slowly has a lower limit.
                         "100000",
                         "Apply backlog, in entries, above which requests are refused.",
                         ConfigRange.atLeast("1"))

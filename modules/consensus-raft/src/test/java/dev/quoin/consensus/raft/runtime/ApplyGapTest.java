@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.consensus.Priority;
 import dev.quoin.testkit.consensus.SimCluster;
 import dev.quoin.testkit.consensus.SimMember;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,27 @@ class ApplyGapTest {
     void acceptsByDefaultAfterTwoSecondsOfFullLoad() {
         assertThat(takenDuringTheApplyOf(40_000, Map.of("max-proposals", "65536"), Priority.NORMAL))
                 .isTrue();
+    }
+
+    @Test
+    void refusesByDefaultOnceALargeBacklogWaitsForSeconds() {
+        SimCluster cluster = new SimCluster(1, new RaftProvider(), Map.of("max-proposals", "65536"), 3);
+        cluster.startAll();
+        SimMember leader = cluster.awaitLeader();
+        SimMember follower = cluster.member(leader.id() % 3 + 1);
+        Runnable resume = follower.host().suspend(role -> role.contains("apply"));
+        for (int i = 0; i < 30_000; i++) {
+            assertThat(cluster.propose(leader, "c" + i).accepted()).isTrue();
+        }
+
+        cluster.simulation().runFor(Duration.ofSeconds(2));
+        assertThat(cluster.propose(follower, "early").accepted()).isTrue();
+        cluster.simulation().runFor(Duration.ofSeconds(2));
+        assertThat(cluster.propose(follower, "late").accepted()).isFalse();
+        resume.run();
+        cluster.awaitAgreement();
+        cluster.simulation().runFor(Duration.ofSeconds(1));
+        assertThat(cluster.propose(follower, "afterwards").accepted()).isTrue();
     }
 
     private static boolean takenDuringTheApplyOf(int entries, String gap, Priority priority) {
