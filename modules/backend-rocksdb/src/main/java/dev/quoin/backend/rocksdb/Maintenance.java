@@ -66,10 +66,12 @@ final class Maintenance {
         }
         for (ColumnFamilyHandle family : store.families().all()) {
             try {
-                LiveDataEstimate files = LiveDataEstimate.ofFiles(store.db(), family);
-                long left = left(family, files);
-                if (files.bytes() > MIN_COMPACTED_BYTES && left < files.bytes() / 2) {
-                    reclaim(List.of(family), left);
+                if (isMostlyDeleted(family)) {
+                    // The guess about the blobs may be wrong, and a full compaction would copy the live ones.
+                    compactDiscardedRanges();
+                    if (isMostlyDeleted(family)) {
+                        reclaim(List.of(family), left(family, LiveDataEstimate.ofFiles(store.db(), family)));
+                    }
                 }
             } catch (RocksDBException e) {
                 throw store.error(e);
@@ -80,6 +82,11 @@ final class Maintenance {
                 // The next sync retries. By then, more data may be deleted or more space may be free.
             }
         }
+    }
+
+    private boolean isMostlyDeleted(ColumnFamilyHandle family) throws RocksDBException {
+        LiveDataEstimate files = LiveDataEstimate.ofFiles(store.db(), family);
+        return files.bytes() > MIN_COMPACTED_BYTES && left(family, files) < files.bytes() / 2;
     }
 
     /** Frees the discarded blobs, whose size can only be guessed. This copies no blobs, so it needs little space. */

@@ -167,6 +167,16 @@ final class RocksdbBackend implements StorageBackend {
 
     @Override
     public void reclaim() {
+        try {
+            // A discarded range can be freed only when it is durable.
+            if (wantsSync()) {
+                sync();
+            }
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.FULL) {
+                throw e;
+            }
+        }
         lifecycle.during(() -> {
             maintenance.reclaim();
             cleaner.defragmented();

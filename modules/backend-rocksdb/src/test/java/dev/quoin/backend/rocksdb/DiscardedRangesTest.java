@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests when the files of a discarded range are freed. */
 class DiscardedRangesTest implements StorageFixture {
     private static final int RECORDS = 20_000;
+    private static final int LARGE_RECORDS = 24;
 
     @TempDir
     Path directory;
@@ -147,8 +149,10 @@ class DiscardedRangesTest implements StorageFixture {
     @Tag("gate")
     void quietStoreFreesFewLargeValuesBesideManySmallOnes() {
         try (StorageBackend backend = open()) {
-            long full = fillLargeAndSmall(backend);
+            fillLargeAndSmall(backend);
+            long full = backend.stats().diskBytes();
             discardLarge(backend);
+            backend.sync();
             awaitDiskBytes(backend, full / 2);
             assertThat(Records.all(backend, TWO)).hasSize(RECORDS);
         }
@@ -158,22 +162,41 @@ class DiscardedRangesTest implements StorageFixture {
     @Tag("full")
     @Tag("gate")
     void reclaimFreesLargeValuesThatWouldNotFitOnTheVolumeAgain() throws Exception {
+        onNearlyFullVolume(35, backend -> {
+            long full = backend.stats().diskBytes();
+            discardLarge(backend);
+            backend.reclaim();
+            assertThat(backend.stats().diskBytes()).isLessThan(full / 2);
+            assertThat(Records.all(backend, TWO)).hasSize(RECORDS);
+        });
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeDoesNotCopyLargeValuesAfterSmallOnesAreDiscarded() throws Exception {
+        onNearlyFullVolume(20, backend -> {
+            discard(backend, 0, RECORDS);
+            backend.sync();
+            assertThat(directory.toFile().getUsableSpace()).isGreaterThan(20 << 20);
+            assertThat(Records.all(backend, TWO)).hasSize(LARGE_RECORDS);
+        });
+    }
+
+    private void onNearlyFullVolume(long freeMegabytes, Consumer<StorageBackend> test) throws Exception {
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", "size=320m", "tmpfs", directory.toString()),
                 "this user may not mount a file system");
         try (StorageBackend backend = open()) {
-            long full = fillLargeAndSmall(backend);
-            String ballast = Long.toString(directory.toFile().getUsableSpace() - (35 << 20));
+            fillLargeAndSmall(backend);
+            String ballast = Long.toString(directory.toFile().getUsableSpace() - (freeMegabytes << 20));
             assertThat(run(
                             "fallocate",
                             "-l",
                             ballast,
                             directory.resolve("ballast").toString()))
                     .isTrue();
-            discardLarge(backend);
-            backend.reclaim();
-            assertThat(backend.stats().diskBytes()).isLessThan(full / 2);
-            assertThat(Records.all(backend, TWO)).hasSize(RECORDS);
+            test.accept(backend);
         } finally {
             var _ = run("umount", "-l", directory.toString());
         }
@@ -183,11 +206,11 @@ class DiscardedRangesTest implements StorageFixture {
         return new ProcessBuilder(command).start().waitFor() == 0;
     }
 
-    /** Returns the size of the store. The large values go to blob files. */
-    private long fillLargeAndSmall(StorageBackend backend) {
+    /** The large values go to blob files. */
+    private void fillLargeAndSmall(StorageBackend backend) {
         Random random = new Random(2);
         try (WriteTxn txn = backend.begin()) {
-            for (int i = 0; i < 24; i++) {
+            for (int i = 0; i < LARGE_RECORDS; i++) {
                 byte[] value = new byte[1 << 20];
                 random.nextBytes(value);
                 txn.put(TWO, new byte[] {'a', (byte) i}, value);
@@ -195,7 +218,6 @@ class DiscardedRangesTest implements StorageFixture {
             txn.commit(1);
         }
         fill(backend);
-        return backend.stats().diskBytes();
     }
 
     private static void discardLarge(StorageBackend backend) {
@@ -203,7 +225,6 @@ class DiscardedRangesTest implements StorageFixture {
             assertThat(txn.discard(TWO, new byte[] {'a'}, new byte[] {'b'}, 1)).isNull();
             txn.commit(2);
         }
-        backend.sync();
     }
 
     private static void awaitDiskBytes(StorageBackend backend, long atMost) {
