@@ -21,6 +21,16 @@ class TrialReportTest {
     }
 
     @Test
+    void plotsSelectedFiguresOfPeriodsAndCutsOffOutliers() {
+        List<Map<String, Double>> periods =
+                List.of(Map.of("CPU", 10.0, "disk", 1.0), Map.of("CPU", 1e6), Map.of("CPU", 20.0));
+        TrialRow run = new TrialRow(1, "etcd", 0, Map.of(), Map.of(), Map.of(), List.of(), List.of(), periods);
+        assertThat(TimePlot.of(List.of(run), List.of("CPU")))
+                .contains("CPU (peaks are cut off)", ">80<", ">period 3<", "460.0,34.0 660.0,139.0")
+                .doesNotContain("disk");
+    }
+
+    @Test
     void longClusterRunSeparatesColdAndWarmMinutes() {
         assertThat(clusterText(byMinute(1, "a", 10, 20, 10, 10, 10, 20), byMinute(1, "b", 20, 40, 10, 10, 2, 22)))
                 .containsSubsequence("Minutes 1 to 2", "2.00 (2.00 to 2.00)", "Minutes 5 to 6", "0.80 (");
