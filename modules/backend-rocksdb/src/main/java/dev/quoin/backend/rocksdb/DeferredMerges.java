@@ -14,7 +14,8 @@ import org.rocksdb.RocksDBException;
  * <p>A frequently read table collects more flushes. Each merge rewrites the whole next level, so waiting for 4 times as
  * many saves most of those writes. The base level grows by the same factor, which can save an intermediate level. But
  * each read must check the unmerged files, and a merge needs more free space. The usual options therefore return when
- * writes are light or space is short.
+ * writes are light, space is short, or the table outgrows that base level. Its merges then save less than the writer's
+ * lookups cost.
  *
  * <p>A rarely read table always waits for that many flushes. If the store has {@link DiscardedRanges}, such records are
  * short-lived and arrive one range at a time. A finished range should then move to the last level without a rewrite.
@@ -97,13 +98,20 @@ final class DeferredMerges {
         boolean mayEnter = committedBytes > HEAVY_BYTES && freeBytes > 3 * mergeBytes;
         boolean mayStay = committedBytes > HEAVY_BYTES / 2 && freeBytes > 2 * mergeBytes;
         for (Table table : tables) {
-            boolean gains = !table.seldomRead() || (hasDiscards.getAsBoolean() && canKeepSmallFilesOpen(table));
+            boolean gains = table.seldomRead()
+                    ? hasDiscards.getAsBoolean() && canKeepSmallFilesOpen(table)
+                    : fitsBaseLevel(table);
             boolean defers = gains && (isOn(table) ? mayStay : mayEnter) && size.of(table) > config.fileSize();
             Mode wanted = defers ? Mode.DEFERRED : Mode.USUAL;
             if (wanted != modes.getOrDefault(table, Mode.USUAL)) {
                 modes.put(table, change(table, wanted));
             }
         }
+    }
+
+    /** In this mode, the table also has its unmerged flushes. */
+    private boolean fitsBaseLevel(Table table) throws RocksDBException {
+        return size.of(table) <= (isOn(table) ? MAX_MERGED_FILES : NativeOptions.MANY_FILES) * config.fileSize();
     }
 
     /** A history that is no longer compacted could otherwise get so many files that each read must reopen some. */

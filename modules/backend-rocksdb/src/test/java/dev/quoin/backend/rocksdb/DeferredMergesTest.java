@@ -22,7 +22,7 @@ class DeferredMergesTest {
     private final Map<Table, Map<String, String>> installed = new HashMap<>();
     private boolean fails;
     private boolean hasDiscards;
-    private long tableBytes = 100 * FILE;
+    private long tableBytes = 10 * FILE;
     private final DeferredMerges merges = mergesOf(TABLES, CompressionType.LZ4_COMPRESSION);
 
     @Test
@@ -39,6 +39,19 @@ class DeferredMergesTest {
         assertMergeTrigger(HEAVY, 65 * FILE, "16");
         assertMergeTrigger(HEAVY, 64 * FILE, "4");
         assertMergeTrigger(HEAVY, 96 * FILE, "4");
+    }
+
+    @Test
+    void tableThatOutgrowsTheBaseLevelMergesAsUsual() throws RocksDBException {
+        assertMergeTrigger(HEAVY, FREE, "16");
+        tableBytes = 32 * FILE;
+        assertMergeTrigger(HEAVY, FREE, "16");
+        tableBytes = 33 * FILE;
+        assertMergeTrigger(HEAVY, FREE, "4");
+        tableBytes = 17 * FILE;
+        assertMergeTrigger(HEAVY, FREE, "4");
+        tableBytes = 16 * FILE;
+        assertMergeTrigger(HEAVY, FREE, "16");
     }
 
     @Test
