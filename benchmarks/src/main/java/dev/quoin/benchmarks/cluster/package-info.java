@@ -1,6 +1,6 @@
 /**
  * Simulates the load of a large Kubernetes cluster at a fixed rate, with values that a real API server has stored.
- * {@code docs/benchmarks.md} describes the workload and the measurements.
+ * {@code benchmarks/README.md} describes the workload and the measurements.
  */
 @NullMarked
 package dev.quoin.benchmarks.cluster;
