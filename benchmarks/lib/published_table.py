@@ -35,13 +35,11 @@ def minutes(name: str, first: int, last: int) -> Figure:
     return samples
 
 
-def cheapest_minute(first: int, last: int) -> Figure:
+def cheapest_minute(report: Json) -> Samples:
     """Returns the lowest CPU per write. A minute in which writes fail would charge their cost to the few others."""
-    return lambda report: (
-        (run["server"], min(minute[CPU_PER_WRITE] for minute in run["minutes"][first - 1 : last]))
-        for run in report["results"]
-        if len(run.get("minutes", [])) >= last
-    )
+    for run in report["results"]:
+        if values := [minute[CPU_PER_WRITE] for minute in run.get("minutes", []) if CPU_PER_WRITE in minute]:
+            yield run["server"], min(values)
 
 
 def state(name: str, unit: float) -> Figure:
@@ -92,6 +90,7 @@ class Row(NamedTuple):
 def sustained(run: str, subject: str) -> Iterator[Row]:
     yield Row(run, f"**{subject}:** updates/s", trial("updates/s"), more_is_better=True)
     yield Row(run, "p99 latency, ms", trial("p99, ms"))
+    yield Row(run, "CPU per update, µs", trial("CPU per update, µs"))
     yield Row(run, "Bytes written per update", trial("written per update, B"))
     yield Row(run, "Memory, MiB", trial("resident memory, MiB"))
     yield Row(run, "Disk use, MiB", trial("disk use, MiB"))
@@ -105,20 +104,24 @@ ROWS = [
     *sustained("lmdb", "1 million keys on LMDB"),
     Row("reads", "**Many readers:** linearizable gets/s", phase("linearizable-get", "requestsPerSecond"), True),
     Row("reads", "Lists of 10,000 keys/s", phase("list", "requestsPerSecond"), True),
-    Row("kubernetes", "**5,000 nodes:** failed requests", trial("failed requests")),
+    Row("kubernetes", "**5,000 nodes:** failed or unsent requests", trial("failed requests")),
     Row("kubernetes", "CPU per successful write, µs", trial(CPU_PER_WRITE)),
-    Row("kubernetes", "CPU per write in the cheapest of minutes 3 to 5, µs", cheapest_minute(3, 5)),
-    Row("kubernetes", "CPU per write in the cheapest of minutes 21 to 25, µs", cheapest_minute(21, 25)),
+    Row("kubernetes", "CPU per write in the cheapest minute, µs", cheapest_minute),
     Row("kubernetes", "Lease update p99, ms", trial("Lease update p99, ms")),
     Row("kubernetes", "Time to load the objects, s", trial("loading, s")),
+    Row("kubernetes", "Memory per member at the end, MiB", trial("resident memory per member, MiB")),
     Row("kubernetes", "Peak memory per member, MiB", trial("peak resident memory per member, MiB")),
     Row("kubernetes", "Disk use per member, MiB", trial("disk use per member, MiB")),
     Row("incompressible", "**1,000 nodes, encrypted values:** CPU per write, µs", trial(CPU_PER_WRITE)),
     Row("incompressible", "`write_bytes` per write, KiB", trial("write_bytes per write, KiB")),
+    Row("incompressible", "Disk use per member, MiB", trial("disk use per member, MiB")),
     Row("delays", "**500 nodes, slow disk and network:** Lease update p50, ms", trial("Lease update p50, ms")),
     Row("small", "**100 nodes, 0.25 cores per member:** start, s", trial("start until all members serve, s")),
     Row("small", "Lease update p99 in minute 1, ms", minutes("Lease update p99, ms", 1, 1)),
+    Row("small", "Time to load the objects, s", trial("loading, s")),
+    Row("small", "CPU per write in minute 1, µs", minutes(CPU_PER_WRITE, 1, 1)),
     Row("small", "CPU per write in minute 3, µs", minutes(CPU_PER_WRITE, 3, 3)),
+    Row("small", "Memory per member, MiB", trial("resident memory per member, MiB")),
     Row("memory", "**New member:** p99 of the first 1,000 puts, ms", phase("put", "p99Micros", 1000)),
     Row("memory", "Memory after those puts, MiB", state("residentBytes", 1 << 20)),
     Row("restart", "Restart with 1 million keys, s", state("restartMillis", 1000)),
