@@ -171,6 +171,12 @@ final class DiscardedRanges {
         return (long) (bytes * remainingShare(family, discard.range));
     }
 
+    /** Returns true if a table has blobs, and its latest range has not been compacted yet. */
+    boolean mayHoldBlobs(ColumnFamilyHandle family) throws RocksDBException {
+        Committed discard = latest.get(family);
+        return discard != null && !discard.isFreed && db.getLongProperty(family, BLOB_BYTES) > 0;
+    }
+
     /** Estimates the bytes of a table that survive the compaction of a range, without blobs. */
     long tableBytesOutside(ColumnFamilyHandle family, KeyRange range) throws RocksDBException {
         return (long) (db.getLongProperty(family, FILE_BYTES) * (1 - remainingShare(family, range)));

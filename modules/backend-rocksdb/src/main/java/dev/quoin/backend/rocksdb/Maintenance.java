@@ -69,7 +69,7 @@ final class Maintenance {
                 if (isMostlyDeleted(family)) {
                     // The guess about the blobs may be wrong, and a full compaction would copy the live ones.
                     compactDiscardedRanges();
-                    if (isMostlyDeleted(family)) {
+                    if (!discards.mayHoldBlobs(family) && isMostlyDeleted(family)) {
                         reclaim(List.of(family), left(family, LiveDataEstimate.ofFiles(store.db(), family)));
                     }
                 }

@@ -176,7 +176,12 @@ class DiscardedRangesTest implements StorageFixture {
     @Tag("gate")
     void nearlyFullVolumeDoesNotCopyLargeValuesAfterSmallOnesAreDiscarded() throws Exception {
         onNearlyFullVolume(20, backend -> {
-            discard(backend, 0, RECORDS);
+            try (ReadView earlier = backend.openView()) {
+                discard(backend, 0, RECORDS);
+                backend.sync();
+                assertThat(Records.all(earlier, TWO)).hasSize(LARGE_RECORDS + RECORDS);
+            }
+            Records.commit(backend, 3, ONE, "k", "v");
             backend.sync();
             assertThat(directory.toFile().getUsableSpace()).isGreaterThan(20 << 20);
             assertThat(Records.all(backend, TWO)).hasSize(LARGE_RECORDS);
