@@ -59,6 +59,7 @@ final class PublishedStatus {
     private long timedSince;
     private long lastWaitNanos;
 
+    private long limit;
     private boolean reportedOverloaded;
     private volatile boolean overloaded;
     private volatile boolean overloadedForUrgent;
@@ -215,7 +216,7 @@ final class PublishedStatus {
         readSafe = alone && applied >= aloneFrom && !node.hasPendingConfChange();
         long gap = node.committed() - applied;
         boolean isSlow = timeApplyWait(node.committed(), applied, now) > SLOW_APPLY_NANOS;
-        long limit = isSlow ? Math.min(maxApplyGap, SLOW_APPLY_GAP) : maxApplyGap;
+        limit = isSlow ? Math.min(maxApplyGap, SLOW_APPLY_GAP) : maxApplyGap;
         overloadedForUrgent = gap > URGENT_SHARE * limit;
         overloaded = gap > limit;
         publishExtent(node);
@@ -251,6 +252,7 @@ final class PublishedStatus {
                     .addKeyValue("committed-index", status.commitIndex())
                     .addKeyValue("applied-index", status.appliedIndex())
                     .addKeyValue("max-apply-gap", maxApplyGap)
+                    .addKeyValue("current-limit", limit)
                     .log(
                             overloaded
                                     ? "refusing requests: too many committed entries are not applied yet"

@@ -90,7 +90,8 @@ record RaftOptions(
                         ConfigType.INTEGER,
                         // About 5 s of writes at full load. A member that applies slowly has a lower limit.
                         "100000",
-                        "Apply backlog, in entries, above which requests are refused.",
+                        "Apply backlog, in entries, above which requests are refused. While entries wait for more than"
+                                + " 3 s, the limit is at most 25000.",
                         ConfigRange.atLeast("1"))
                 .key(
                         "max-proposals",
