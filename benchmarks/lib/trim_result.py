@@ -1,15 +1,27 @@
 #!/usr/bin/env python3
 """Usage: trim_result.py FILE... Rewrites JSON reports without the data that no published figure needs.
 
-Drops the latency curves and the nearly idle threads, rounds to 5 digits, and writes each measurement on one line.
+Drops the latency curves, the nearly idle threads and the paths in commands, rounds to 5 digits, and writes each
+measurement on one line.
 """
 
 import json
+import re
 import sys
 from pathlib import Path
 
+ABSOLUTE_PATH = re.compile(r"(?<![^ =])/[^ ,]+")
+
+
+def without_paths(command: str | list[str]) -> str | list[str]:
+    if isinstance(command, list):
+        return [ABSOLUTE_PATH.sub("PATH", word) for word in command]
+    return ABSOLUTE_PATH.sub("PATH", command)
+
 
 def trim(fields):
+    for name in fields.keys() & {"command", "arguments", "programs"}:
+        fields[name] = without_paths(fields[name])
     if "curve" in fields:
         fields["curve"] = []
     if threads := fields.get("cpuByThread"):
