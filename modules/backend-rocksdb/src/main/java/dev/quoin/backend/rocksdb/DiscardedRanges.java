@@ -37,6 +37,8 @@ final class DiscardedRanges {
     /** The share of a table that a range may take without a tombstone. */
     private static final double MAX_REMAINING_SHARE = 0.2;
 
+    private static final long NO_TOMBSTONE = Long.MAX_VALUE;
+
     private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
     private static final String BLOB_BYTES = "rocksdb.live-blob-file-size";
 
@@ -62,8 +64,10 @@ final class DiscardedRanges {
         final KeyRange range;
         final long sequence;
         volatile boolean isUnneeded;
-        volatile boolean hasTombstone;
         volatile boolean isFreed;
+
+        /** A sequence number from which views see the range's tombstone. */
+        volatile long tombstone = NO_TOMBSTONE;
 
         Committed(KeyRange range, long sequence) {
             this.range = range;
@@ -156,8 +160,9 @@ final class DiscardedRanges {
             db.deleteFilesInRanges(family, List.of(discard.range.from(), discard.range.to()), false);
         }
         discard.isUnneeded = true;
-        if (!discard.hasTombstone && (hasBlobs || remainingShare(family, discard.range) > MAX_REMAINING_SHARE)) {
-            discard.hasTombstone = writeTombstone(family);
+        if (discard.tombstone == NO_TOMBSTONE
+                && (hasBlobs || remainingShare(family, discard.range) > MAX_REMAINING_SHARE)) {
+            writeTombstone(family);
         }
     }
 
@@ -171,10 +176,19 @@ final class DiscardedRanges {
         return (long) (bytes * remainingShare(family, discard.range));
     }
 
-    /** Returns true if a table has blobs, and its latest range has not been compacted yet. */
-    boolean mayHoldBlobs(ColumnFamilyHandle family) throws RocksDBException {
+    /** Returns true if a compaction would drop a table's latest range. A view that predates the tombstone keeps it. */
+    boolean isDroppable(ColumnFamilyHandle family) throws RocksDBException {
         Committed discard = latest.get(family);
-        return discard != null && !discard.isFreed && db.getLongProperty(family, BLOB_BYTES) > 0;
+        return discard != null && discard.tombstone <= store.horizon();
+    }
+
+    /** Returns the part of the {@link #remainder} that a compaction is certain to drop, which excludes all blobs. */
+    long droppableBytes(ColumnFamilyHandle family) throws RocksDBException {
+        Committed discard = latest.get(family);
+        if (discard == null || !isDroppable(family)) {
+            return 0;
+        }
+        return (long) (db.getLongProperty(family, FILE_BYTES) * remainingShare(family, discard.range));
     }
 
     /** Estimates the bytes of a table that survive the compaction of a range, without blobs. */
@@ -209,14 +223,15 @@ final class DiscardedRanges {
         }
     }
 
-    /** Writes the tombstone of a table's latest range. Returns false if a write stall prevents that. */
+    /** Gives a table's latest range a tombstone, unless it has one. Returns false if a write stall prevents that. */
     boolean writeTombstone(ColumnFamilyHandle family) throws RocksDBException {
         Committed discard = latest.get(family);
-        if (discard == null) {
+        if (discard == null || discard.tombstone != NO_TOMBSTONE) {
             return true;
         }
         try (WriteOptions options = new WriteOptions().setDisableWAL(true).setNoSlowdown(true)) {
             db.deleteRange(family, options, discard.range.from(), discard.range.to());
+            discard.tombstone = db.getLatestSequenceNumber();
             snapshots.retire();
             return true;
         } catch (RocksDBException e) {

@@ -66,11 +66,11 @@ final class Maintenance {
         }
         for (ColumnFamilyHandle family : store.families().all()) {
             try {
-                if (isMostlyDeleted(family)) {
-                    // The guess about the blobs may be wrong, and a full compaction would copy the live ones.
+                if (isMostlyDeleted(family, discards.remainder(family))) {
                     compactDiscardedRanges();
-                    if (!discards.mayHoldBlobs(family) && isMostlyDeleted(family)) {
-                        reclaim(List.of(family), left(family, LiveDataEstimate.ofFiles(store.db(), family)));
+                    // The remainder is a guess. If it is wrong, a full compaction fills the disk with its copies.
+                    if (isMostlyDeleted(family, discards.droppableBytes(family))) {
+                        reclaim(List.of(family), left(family));
                     }
                 }
             } catch (RocksDBException e) {
@@ -84,9 +84,9 @@ final class Maintenance {
         }
     }
 
-    private boolean isMostlyDeleted(ColumnFamilyHandle family) throws RocksDBException {
+    private boolean isMostlyDeleted(ColumnFamilyHandle family, long discarded) throws RocksDBException {
         LiveDataEstimate files = LiveDataEstimate.ofFiles(store.db(), family);
-        return files.bytes() > MIN_COMPACTED_BYTES && left(family, files) < files.bytes() / 2;
+        return files.bytes() > MIN_COMPACTED_BYTES && files.left() - discarded < files.bytes() / 2;
     }
 
     /** Frees the discarded blobs, whose size can only be guessed. This copies no blobs, so it needs little space. */
@@ -105,13 +105,13 @@ final class Maintenance {
         });
     }
 
-    /** Compacts a discarded range. Returns false if a write stall prevents that. */
+    /** Compacts a discarded range. Returns false if a write stall or a view prevents that. */
     boolean compactDiscarded(ColumnFamilyHandle family, DiscardedRanges.KeyRange range) throws RocksDBException {
-        boolean hasTombstone = discards.writeTombstone(family);
-        if (hasTombstone) {
+        boolean isDroppable = discards.writeTombstone(family) && discards.isDroppable(family);
+        if (isDroppable) {
             compact(family, range.from(), range.to());
         }
-        return hasTombstone;
+        return isDroppable;
     }
 
     StorageStats stats(Meter commits, Meter syncs) {
@@ -185,7 +185,7 @@ final class Maintenance {
             compactDiscardedRanges();
             long left = 0;
             for (ColumnFamilyHandle family : store.families().all()) {
-                left += left(family, LiveDataEstimate.ofFiles(store.db(), family));
+                left += left(family);
             }
             reclaim(store.families().all(), left);
         } catch (RocksDBException e) {
@@ -193,8 +193,8 @@ final class Maintenance {
         }
     }
 
-    private long left(ColumnFamilyHandle family, LiveDataEstimate files) throws RocksDBException {
-        return Math.max(0, files.left() - discards.remainder(family));
+    private long left(ColumnFamilyHandle family) throws RocksDBException {
+        return Math.max(0, LiveDataEstimate.ofFiles(store.db(), family).left() - discards.droppableBytes(family));
     }
 
     /** Compacts tables, of which about {@code left} bytes survive. */

@@ -2,6 +2,7 @@ package dev.quoin.backend.rocksdb;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.storage.ReadView;
@@ -11,6 +12,7 @@ import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.testkit.storage.Records;
 import dev.quoin.testkit.storage.StorageFixture;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when the files of a discarded range are freed. */
 class DiscardedRangesTest implements StorageFixture {
@@ -93,7 +97,7 @@ class DiscardedRangesTest implements StorageFixture {
 
     /** RocksDB would keep the blob files of unlinked files for as long as any file refers to an older one. */
     @Test
-    void fileThatRefersToBlobsIsNotUnlinked() throws IOException {
+    void fileThatRefersToBlobsIsNotUnlinked() {
         config = Map.of("file-size", "1MiB", "blob-size", "256B", "compression", "none");
         try (StorageBackend backend = open()) {
             keyPadding = 200;
@@ -107,12 +111,14 @@ class DiscardedRangesTest implements StorageFixture {
         }
     }
 
-    private List<Path> tableFiles() throws IOException {
+    private List<Path> tableFiles() {
         try (Stream<Path> files = Files.list(directory())) {
             // The small file of the applied index may be merged at any time.
             return files.filter(file ->
                             file.toString().endsWith(".sst") && file.toFile().length() > 100_000)
                     .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -162,7 +168,7 @@ class DiscardedRangesTest implements StorageFixture {
     @Tag("full")
     @Tag("gate")
     void reclaimFreesLargeValuesThatWouldNotFitOnTheVolumeAgain() throws Exception {
-        onNearlyFullVolume(35, backend -> {
+        onNearlyFullVolume(35, this::fillLargeAndSmall, backend -> {
             long full = backend.stats().diskBytes();
             discardLarge(backend);
             backend.reclaim();
@@ -171,15 +177,28 @@ class DiscardedRangesTest implements StorageFixture {
         });
     }
 
-    @Test
+    /** A view keeps the rows if it is older than their tombstone, even if it is newer than the discard. */
+    @ParameterizedTest(name = "view before the discard: {0}, defragmentation: {1}")
+    @CsvSource({"true, false", "true, true", "false, false", "false, true"})
     @Tag("full")
     @Tag("gate")
-    void nearlyFullVolumeDoesNotCopyLargeValuesAfterSmallOnesAreDiscarded() throws Exception {
-        onNearlyFullVolume(20, backend -> {
-            try (ReadView earlier = backend.openView()) {
+    void nearlyFullVolumeDoesNotCopyLargeValuesAfterSmallOnesAreDiscarded(boolean isEarlier, boolean defragments)
+            throws Exception {
+        onNearlyFullVolume(20, this::fillLargeAndSmall, backend -> {
+            if (!isEarlier) {
                 discard(backend, 0, RECORDS);
-                backend.sync();
-                assertThat(Records.all(earlier, TWO)).hasSize(LARGE_RECORDS + RECORDS);
+            }
+            try (ReadView view = backend.openView()) {
+                if (isEarlier) {
+                    discard(backend, 0, RECORDS);
+                }
+                if (defragments) {
+                    assertThatThrownBy(backend::reclaim).hasMessageContaining("a compaction needs");
+                } else {
+                    backend.sync();
+                }
+                assertThat(Records.all(view, TWO))
+                        .hasSizeGreaterThanOrEqualTo(LARGE_RECORDS + (isEarlier ? RECORDS : 0));
             }
             Records.commit(backend, 3, ONE, "k", "v");
             backend.sync();
@@ -188,12 +207,51 @@ class DiscardedRangesTest implements StorageFixture {
         });
     }
 
-    private void onNearlyFullVolume(long freeMegabytes, Consumer<StorageBackend> test) throws Exception {
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeFreesDeletedRowsBesideADiscardedRangeAndABlob() throws Exception {
+        Consumer<StorageBackend> fill = backend -> {
+            fillLarge(backend, 1);
+            fill(backend);
+        };
+        onNearlyFullVolume(20, fill, backend -> {
+            long full = backend.stats().diskBytes();
+            try (WriteTxn txn = backend.begin()) {
+                for (int i = 100; i < RECORDS; i++) {
+                    txn.delete(TWO, key(i));
+                }
+                txn.commit(2);
+            }
+            discard(backend, 0, 10);
+            backend.sync();
+            assertThat(backend.stats().diskBytes()).isLessThan(full / 2);
+            assertThat(Records.all(backend, TWO)).hasSize(1 + 90);
+        });
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeRewritesNoRowsThatAViewKeeps() throws Exception {
+        onNearlyFullVolume(20, this::fill, backend -> {
+            List<Path> before = tableFiles();
+            try (ReadView earlier = backend.openView()) {
+                discard(backend, 0, RECORDS);
+                backend.sync();
+                assertThat(tableFiles()).containsAll(before);
+                assertThat(Records.all(earlier, TWO)).hasSize(RECORDS);
+            }
+        });
+    }
+
+    private void onNearlyFullVolume(long freeMegabytes, Consumer<StorageBackend> fill, Consumer<StorageBackend> test)
+            throws Exception {
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", "size=320m", "tmpfs", directory.toString()),
                 "this user may not mount a file system");
         try (StorageBackend backend = open()) {
-            fillLargeAndSmall(backend);
+            fill.accept(backend);
             String ballast = Long.toString(directory.toFile().getUsableSpace() - (freeMegabytes << 20));
             assertThat(run(
                             "fallocate",
@@ -211,18 +269,22 @@ class DiscardedRangesTest implements StorageFixture {
         return new ProcessBuilder(command).start().waitFor() == 0;
     }
 
-    /** The large values go to blob files. */
     private void fillLargeAndSmall(StorageBackend backend) {
+        fillLarge(backend, LARGE_RECORDS);
+        fill(backend);
+    }
+
+    /** These values go to blob files. */
+    private static void fillLarge(StorageBackend backend, int count) {
         Random random = new Random(2);
         try (WriteTxn txn = backend.begin()) {
-            for (int i = 0; i < LARGE_RECORDS; i++) {
+            for (int i = 0; i < count; i++) {
                 byte[] value = new byte[1 << 20];
                 random.nextBytes(value);
                 txn.put(TWO, new byte[] {'a', (byte) i}, value);
             }
             txn.commit(1);
         }
-        fill(backend);
     }
 
     private static void discardLarge(StorageBackend backend) {
