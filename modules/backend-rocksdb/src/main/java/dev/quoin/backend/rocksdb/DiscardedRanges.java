@@ -3,12 +3,14 @@ package dev.quoin.backend.rocksdb;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.quoin.api.storage.Table;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
@@ -39,6 +41,9 @@ final class DiscardedRanges {
 
     private static final long NO_TOMBSTONE = Long.MAX_VALUE;
 
+    /** The time after a range's first tombstone in which a compaction waits for the reads that were in flight. */
+    private static final Duration READ_GRACE = Duration.ofSeconds(1);
+
     private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
     private static final String BLOB_BYTES = "rocksdb.live-blob-file-size";
 
@@ -68,6 +73,8 @@ final class DiscardedRanges {
 
         /** A sequence number from which views see the range's tombstone. */
         volatile long tombstone = NO_TOMBSTONE;
+
+        volatile long graceEndNanos;
 
         Committed(KeyRange range, long sequence) {
             this.range = range;
@@ -176,16 +183,27 @@ final class DiscardedRanges {
         return (long) (bytes * remainingShare(family, discard.range));
     }
 
-    /** Returns true if a compaction would drop a table's latest range. A view that predates the tombstone keeps it. */
-    boolean isDroppable(ColumnFamilyHandle family) throws RocksDBException {
+    /** Returns true if a compaction would drop a table's latest range. Waits briefly if its tombstone is new. */
+    boolean awaitDroppable(ColumnFamilyHandle family) throws RocksDBException {
         Committed discard = latest.get(family);
-        return discard != null && discard.tombstone <= store.horizon();
+        if (discard == null || discard.tombstone == NO_TOMBSTONE) {
+            return false;
+        }
+        while (!isDroppable(discard) && System.nanoTime() - discard.graceEndNanos < 0) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+        }
+        return isDroppable(discard);
+    }
+
+    /** A view that predates the tombstone keeps the range, even if it was opened after the discard. */
+    private boolean isDroppable(Committed discard) throws RocksDBException {
+        return discard.tombstone <= store.horizon();
     }
 
     /** Returns the part of the {@link #remainder} that a compaction is certain to drop, which excludes all blobs. */
     long droppableBytes(ColumnFamilyHandle family) throws RocksDBException {
         Committed discard = latest.get(family);
-        if (discard == null || !isDroppable(family)) {
+        if (discard == null || !isDroppable(discard)) {
             return 0;
         }
         return (long) (db.getLongProperty(family, FILE_BYTES) * remainingShare(family, discard.range));
@@ -223,15 +241,21 @@ final class DiscardedRanges {
         }
     }
 
-    /** Gives a table's latest range a tombstone, unless it has one. Returns false if a write stall prevents that. */
+    /**
+     * Writes the tombstone of a table's latest range. Parts of an earlier one may have been unlinked with their files.
+     * Returns false if a write stall prevents that.
+     */
     boolean writeTombstone(ColumnFamilyHandle family) throws RocksDBException {
         Committed discard = latest.get(family);
-        if (discard == null || discard.tombstone != NO_TOMBSTONE) {
+        if (discard == null) {
             return true;
         }
         try (WriteOptions options = new WriteOptions().setDisableWAL(true).setNoSlowdown(true)) {
             db.deleteRange(family, options, discard.range.from(), discard.range.to());
-            discard.tombstone = db.getLatestSequenceNumber();
+            if (discard.tombstone == NO_TOMBSTONE) {
+                discard.graceEndNanos = System.nanoTime() + READ_GRACE.toNanos();
+                discard.tombstone = db.getLatestSequenceNumber();
+            }
             snapshots.retire();
             return true;
         } catch (RocksDBException e) {

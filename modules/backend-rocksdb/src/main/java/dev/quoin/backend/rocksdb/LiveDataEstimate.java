@@ -38,6 +38,10 @@ record LiveDataEstimate(long bytes, long entries, long deletions) {
                         + db.getLongProperty(family, "rocksdb.num-deletes-imm-mem-tables"));
     }
 
+    LiveDataEstimate withBytes(long size) {
+        return new LiveDataEstimate(size, entries, deletions);
+    }
+
     LiveDataEstimate plus(LiveDataEstimate other) {
         return new LiveDataEstimate(bytes + other.bytes, entries + other.entries, deletions + other.deletions);
     }

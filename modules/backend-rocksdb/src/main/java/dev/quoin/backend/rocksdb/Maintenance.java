@@ -68,9 +68,9 @@ final class Maintenance {
             try {
                 if (isMostlyDeleted(family, discards.remainder(family))) {
                     compactDiscardedRanges();
-                    // The remainder is a guess. If it is wrong, a full compaction fills the disk with its copies.
+                    // The remainder is a guess, and a view may still keep it.
                     if (isMostlyDeleted(family, discards.droppableBytes(family))) {
-                        reclaim(List.of(family), left(family));
+                        reclaim(List.of(family));
                     }
                 }
             } catch (RocksDBException e) {
@@ -107,7 +107,7 @@ final class Maintenance {
 
     /** Compacts a discarded range. Returns false if a write stall or a view prevents that. */
     boolean compactDiscarded(ColumnFamilyHandle family, DiscardedRanges.KeyRange range) throws RocksDBException {
-        boolean isDroppable = discards.writeTombstone(family) && discards.isDroppable(family);
+        boolean isDroppable = discards.writeTombstone(family) && discards.awaitDroppable(family);
         if (isDroppable) {
             compact(family, range.from(), range.to());
         }
@@ -182,32 +182,50 @@ final class Maintenance {
 
     void reclaim() {
         try {
+            // A store that was just opened has not synced yet.
+            discards.unlink();
             compactDiscardedRanges();
-            long left = 0;
-            for (ColumnFamilyHandle family : store.families().all()) {
-                left += left(family);
-            }
-            reclaim(store.families().all(), left);
+            reclaim(store.families().all());
         } catch (RocksDBException e) {
             throw store.error(e);
         }
     }
 
-    private long left(ColumnFamilyHandle family) throws RocksDBException {
-        return Math.max(0, LiveDataEstimate.ofFiles(store.db(), family).left() - discards.droppableBytes(family));
+    /** Compacts whole tables, and copies their live blobs to new files. */
+    void reclaim(List<ColumnFamilyHandle> families) throws RocksDBException {
+        if (!diskSpace.fits(left(families, true))) {
+            // Only a compaction shows which blobs are obsolete.
+            rewrite(families, false);
+        }
+        rewrite(families, true);
     }
 
-    /** Compacts tables, of which about {@code left} bytes survive. */
-    void reclaim(List<ColumnFamilyHandle> families, long left) throws RocksDBException {
+    /** Estimates the bytes that a compaction writes. Counts of rows say nothing about the size of their blobs. */
+    private long left(List<ColumnFamilyHandle> families, boolean copiesBlobs) throws RocksDBException {
+        RocksDB db = store.db();
+        long left = 0;
+        for (ColumnFamilyHandle family : families) {
+            LiveDataEstimate rows = LiveDataEstimate.ofFiles(db, family)
+                    .withBytes(db.getLongProperty(family, "rocksdb.total-sst-files-size"));
+            left += Math.max(0, rows.left() - discards.droppableBytes(family));
+            if (copiesBlobs) {
+                left += db.getLongProperty(family, "rocksdb.live-blob-file-size")
+                        - db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size");
+            }
+        }
+        return left;
+    }
+
+    private void rewrite(List<ColumnFamilyHandle> families, boolean copiesBlobs) throws RocksDBException {
         try {
-            diskSpace.allow(left);
+            diskSpace.allow(left(families, copiesBlobs));
             for (ColumnFamilyHandle family : families) {
                 if (!discards.writeTombstone(family)) {
                     // The compaction ends the write stall that has blocked the tombstone.
                     compact(family, null, null);
                     discards.writeTombstone(family);
                 }
-                collectBlobs(family, true);
+                collectBlobs(family, copiesBlobs);
                 try {
                     compact(family, null, null);
                 } finally {

@@ -168,9 +168,7 @@ final class SstLoad implements BulkLoad {
             // the others, deletions would rarely reach it, and their space would not be freed.
             if (usesBlobs && blobBytes > valueBytes / 2) {
                 try {
-                    maintenance.reclaim(
-                            List.of(family),
-                            LiveDataEstimate.ofFiles(store.db(), family).left());
+                    maintenance.reclaim(List.of(family));
                 } catch (StorageException e) {
                     // The data is complete without the compaction.
                     if (e.kind() != StorageException.Kind.FULL) {

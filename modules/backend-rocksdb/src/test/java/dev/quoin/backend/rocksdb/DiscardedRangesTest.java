@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when the files of a discarded range are freed. */
 class DiscardedRangesTest implements StorageFixture {
@@ -207,12 +210,13 @@ class DiscardedRangesTest implements StorageFixture {
         });
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {1, LARGE_RECORDS})
     @Tag("full")
     @Tag("gate")
-    void nearlyFullVolumeFreesDeletedRowsBesideADiscardedRangeAndABlob() throws Exception {
+    void nearlyFullVolumeFreesDeletedRowsBesideADiscardedRangeAndLiveBlobs(int blobs) throws Exception {
         Consumer<StorageBackend> fill = backend -> {
-            fillLarge(backend, 1);
+            fillLarge(backend, blobs);
             fill(backend);
         };
         onNearlyFullVolume(20, fill, backend -> {
@@ -225,8 +229,46 @@ class DiscardedRangesTest implements StorageFixture {
             }
             discard(backend, 0, 10);
             backend.sync();
-            assertThat(backend.stats().diskBytes()).isLessThan(full / 2);
-            assertThat(Records.all(backend, TWO)).hasSize(1 + 90);
+            assertThat(backend.stats().diskBytes()).isLessThan(full - RECORDS * 300L);
+            assertThat(Records.all(backend, TWO)).hasSize(blobs + 90);
+        });
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void reclaimFreesANearlyFullVolumeRightAfterARestart() throws Exception {
+        onNearlyFullVolume(20, this::fill, backend -> {
+            discard(backend);
+            backend.close();
+            try (StorageBackend reopened = open()) {
+                reopened.reclaim();
+                assertThat(reopened.stats().diskBytes()).isLessThan(RECORDS * 100L);
+            }
+        });
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void shortReadsDoNotKeepReclaimFromFreeingANearlyFullVolume() throws Exception {
+        onNearlyFullVolume(20, this::fill, backend -> {
+            discard(backend);
+            AtomicBoolean isDone = new AtomicBoolean();
+            CompletableFuture<Void> reads = CompletableFuture.runAsync(() -> {
+                while (!isDone.get()) {
+                    try (ReadView _ = backend.openView()) {
+                        LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+                    }
+                }
+            });
+            try {
+                backend.reclaim();
+            } finally {
+                isDone.set(true);
+                reads.join();
+            }
+            assertThat(backend.stats().diskBytes()).isLessThan(RECORDS * 100L);
         });
     }
 
