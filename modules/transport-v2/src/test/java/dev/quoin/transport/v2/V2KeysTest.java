@@ -109,8 +109,10 @@ class V2KeysTest {
         for (int i = 0; i < 60; i++) {
             send("PUT", "/large/" + i, "value=" + value);
         }
-        assertThat(send("GET", "/large?recursive=true", "").get("cause").getAsString())
-                .contains("--v2-max-large-responses");
+        HttpResponse<String> refusal =
+                CLIENT.send(request("GET", "/large?recursive=true", ""), BodyHandlers.ofString());
+        assertThat(refusal.statusCode()).isEqualTo(429);
+        assertThat(json(refusal).get("message").getAsString()).contains("--v2-max-large-responses");
         assertThat(value(send("GET", "/large/7", ""))).isEqualTo(value);
 
         long deleted = send("DELETE", "/large?recursive=true", "")
