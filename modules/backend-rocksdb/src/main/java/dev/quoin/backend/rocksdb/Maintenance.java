@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
@@ -29,6 +31,9 @@ final class Maintenance {
     private final long filterBytes;
     private final DiskSpaceGuard diskSpace;
     private final DiscardedRanges discards;
+
+    /** The store's horizon at each table's last full compaction. Until it moves, another one could drop nothing. */
+    private final Map<ColumnFamilyHandle, Long> rewrittenAt = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private final List<CompactRangeOptions> running = new ArrayList<>();
@@ -69,7 +74,8 @@ final class Maintenance {
                 if (isMostlyDeleted(family, discards.remainder(family))) {
                     compactDiscardedRanges();
                     // The remainder is a guess, and a view may still keep it.
-                    if (isMostlyDeleted(family, discards.droppableBytes(family))) {
+                    if (isMostlyDeleted(family, discards.droppableBytes(family))
+                            && store.horizon() != rewrittenAt.getOrDefault(family, -1L)) {
                         reclaim(List.of(family));
                     }
                 }
@@ -194,6 +200,10 @@ final class Maintenance {
     /** Compacts whole tables, and copies their live blobs to new files. */
     void reclaim(List<ColumnFamilyHandle> families) throws RocksDBException {
         if (!diskSpace.fits(left(families, true))) {
+            for (ColumnFamilyHandle family : families) {
+                discards.writeTombstone(family);
+                discards.awaitDroppable(family);
+            }
             // Only a compaction shows which blobs are obsolete.
             rewrite(families, false);
         }
@@ -225,6 +235,7 @@ final class Maintenance {
                     compact(family, null, null);
                     discards.writeTombstone(family);
                 }
+                rewrittenAt.put(family, store.horizon());
                 collectBlobs(family, copiesBlobs);
                 try {
                     compact(family, null, null);

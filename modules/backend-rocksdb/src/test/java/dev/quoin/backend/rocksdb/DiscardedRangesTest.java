@@ -41,6 +41,7 @@ class DiscardedRangesTest implements StorageFixture {
 
     private Map<String, String> config = Map.of();
     private int keyPadding;
+    private int valueBytes = 400;
 
     @Override
     public StorageBackendProvider provider() {
@@ -221,12 +222,7 @@ class DiscardedRangesTest implements StorageFixture {
         };
         onNearlyFullVolume(20, fill, backend -> {
             long full = backend.stats().diskBytes();
-            try (WriteTxn txn = backend.begin()) {
-                for (int i = 100; i < RECORDS; i++) {
-                    txn.delete(TWO, key(i));
-                }
-                txn.commit(2);
-            }
+            deleteFrom(backend, 100);
             discard(backend, 0, 10);
             backend.sync();
             assertThat(backend.stats().diskBytes()).isLessThan(full - RECORDS * 300L);
@@ -285,6 +281,48 @@ class DiscardedRangesTest implements StorageFixture {
                 assertThat(Records.all(earlier, TWO)).hasSize(RECORDS);
             }
         });
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeRewritesDeletedRowsOnlyOnceWhileAViewKeepsThem() throws Exception {
+        onNearlyFullVolume(40, this::fill, backend -> {
+            try (ReadView _ = backend.openView()) {
+                deleteFrom(backend, 100);
+                backend.sync();
+                List<Path> rewritten = tableFiles();
+                Records.commit(backend, 3, ONE, "k", "v");
+                backend.sync();
+                assertThat(tableFiles()).containsAll(rewritten);
+            }
+            Records.commit(backend, 4, ONE, "k", "w");
+            backend.sync();
+            assertThat(backend.stats().diskBytes()).isLessThan(RECORDS * 100L);
+        });
+    }
+
+    /** The range is too small to get a tombstone at the sync, but the volume has no room for its copy. */
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeFreesASmallRangeBesideDeletedRows() throws Exception {
+        valueBytes = 1800;
+        onNearlyFullVolume(18, this::fill, backend -> {
+            deleteFrom(backend, RECORDS * 18 / 100);
+            discard(backend, 0, RECORDS * 18 / 100);
+            backend.reclaim();
+            assertThat(backend.stats().diskBytes()).isLessThan(RECORDS * 100L);
+        });
+    }
+
+    private void deleteFrom(StorageBackend backend, int first) {
+        try (WriteTxn txn = backend.begin()) {
+            for (int i = first; i < RECORDS; i++) {
+                txn.delete(TWO, key(i));
+            }
+            txn.commit(2);
+        }
     }
 
     private void onNearlyFullVolume(long freeMegabytes, Consumer<StorageBackend> fill, Consumer<StorageBackend> test)
@@ -348,7 +386,7 @@ class DiscardedRangesTest implements StorageFixture {
         Random random = new Random(1);
         try (WriteTxn txn = backend.begin()) {
             for (int i = 0; i < RECORDS; i++) {
-                byte[] value = new byte[400];
+                byte[] value = new byte[valueBytes];
                 random.nextBytes(value);
                 txn.put(TWO, key(i), value);
             }
