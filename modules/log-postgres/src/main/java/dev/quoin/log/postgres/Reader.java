@@ -19,26 +19,34 @@ final class Reader {
     private static final String READ = """
             SELECT position, record FROM (
               SELECT position, record, sum(octet_length(record)) OVER (ORDER BY position) AS bytes
-              FROM %s WHERE position > ? AND position <= ? AND %s = ? ORDER BY position LIMIT 1000) AS next
+              FROM %s WHERE position > ? AND position <= ? AND %s = ? ORDER BY position LIMIT %d) AS next
             WHERE bytes <= ? OR bytes = octet_length(record) ORDER BY position""";
+
+    private static final int MIN_ROWS = 2;
+    private static final int MAX_ROWS = 1000;
 
     private static final long MEASURE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Database database;
     private final Link link;
     private final LogTable table;
-    private final String read;
     private final LogIdentity identity;
     private final Durability durability;
     private final Meters.Gauge tableBytes;
     private @Nullable DurableEnd end;
+
+    /** Shrinks after a failed query. A timeout or a proxy could otherwise end every read of a long backlog. */
+    private int maxRows;
+
+    private String read;
     private long measuredAt = System.nanoTime() - MEASURE_NANOS;
 
     Reader(Database database, Link link, LogTable table, LogIdentity identity, Durability durability, Meters meters) {
         this.database = database;
         this.link = link;
         this.table = table;
-        this.read = READ.formatted(table.name(), table.oid());
+        this.maxRows = MAX_ROWS;
+        this.read = READ.formatted(table.name(), table.oid(), maxRows);
         this.identity = identity;
         this.durability = durability;
         this.tableBytes = meters.gauge("quoin_postgres_table_bytes", "The size of the shared log's table on disk.");
@@ -87,7 +95,19 @@ final class Reader {
                     }
                 }
             }
+        } catch (SQLException e) {
+            limitRows(Math.max(MIN_ROWS, maxRows / 2));
+            throw e;
+        }
+        if (maxRows < MAX_ROWS) {
+            limitRows(Math.min(MAX_ROWS, maxRows * 2));
         }
         return records.isEmpty() && first == after + 1 ? null : new LogBatch(first, records);
+    }
+
+    /** The limit is part of the text, because a prepared statement's generic plan cannot use a parameter's value. */
+    private void limitRows(int rows) {
+        maxRows = rows;
+        read = READ.formatted(table.name(), table.oid(), rows);
     }
 }

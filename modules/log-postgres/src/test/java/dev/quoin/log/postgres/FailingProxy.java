@@ -19,16 +19,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class FailingProxy implements AutoCloseable {
     private static final byte COMMAND_COMPLETE = 'C';
+    private static final byte DATA_ROW = 'D';
     private static final byte ERROR = 'E';
 
     private final ServerSocket listener;
     private final URI database;
     private final String severity;
     private final String state;
+    private final int maxRows;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
 
     /** @param severity {@code FATAL} also closes the connection; {@code ERROR} keeps it open */
     FailingProxy(String endpoint, String severity, String state) {
+        this(endpoint, severity, state, Integer.MAX_VALUE);
+    }
+
+    /** Returns a proxy that also closes a connection whenever a result has more rows. */
+    static FailingProxy cuttingResults(String endpoint, int maxRows) {
+        return new FailingProxy(endpoint, "FATAL", "XX000", maxRows);
+    }
+
+    private FailingProxy(String endpoint, String severity, String state, int maxRows) {
+        this.maxRows = maxRows;
         this.database = URI.create("//" + endpoint);
         this.severity = severity;
         this.state = state;
@@ -89,9 +101,14 @@ final class FailingProxy implements AutoCloseable {
     }
 
     private void forwardResponses(DataInputStream in, OutputStream out, AtomicBoolean appends) throws IOException {
+        int rows = 0;
         while (true) {
             byte type = in.readByte();
             byte[] body = body(in);
+            rows = type == DATA_ROW ? rows + 1 : 0;
+            if (rows > maxRows) {
+                return;
+            }
             boolean isCommit = type == COMMAND_COMPLETE && new String(body, ISO_8859_1).startsWith("COMMIT");
             if (isCommit && appends.get() && !hasFailed.getAndSet(true)) {
                 String fields = "S" + severity + "\0C" + state + "\0Munable to read data from the database\0\0";
