@@ -255,8 +255,10 @@ class PlantedBugsTest {
         find(
                 PlantedBug.of("a cancelled call deletes the key of its retry, which wins without it")
                         .inConcurrency(
-                                "Contender", "Requests.modifiedAt(key, written)", "Requests.createdAt(key, created)")
-                        .inConcurrency("Contender", "range(Requests.get(key), this::confirm);", "win(entered);"),
+                                "Contender",
+                                "KvRequests.modifiedAt(key, written)",
+                                "KvRequests.createdAt(key, created)")
+                        .inConcurrency("Contender", "range(KvRequests.get(key), this::confirm);", "win(entered);"),
                 seed -> true,
                 "is not the oldest");
     }
@@ -373,7 +375,7 @@ class PlantedBugsTest {
     void forkedHistoriesAreNotCompared() {
         find(
                 PlantedBug.of("members ignore a peer's checksum of the applied entries")
-                        .inCore("peer/HistoryComparison", "if (!own.contradicts(claim.history())) {", "if (true) {"),
+                        .inCore("peer/HistoryComparison", "history.summary().contradicts(claim.history())", "false"),
                 Scenario.FORKED_HISTORY,
                 "another snapshot",
                 "has joined another history",
