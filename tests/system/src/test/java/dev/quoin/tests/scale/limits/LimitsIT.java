@@ -80,6 +80,8 @@ class LimitsIT {
         steps.run("members", maintenance::members);
         steps.run("lock-election", other::lockAndElect);
         steps.run("prefix-quota", other::prefixQuota);
+        steps.run("prefix-usage", other::prefixUsage);
+        steps.run("client-limit", other::clientLimit);
         steps.run("describe", other::describe);
         steps.run("connections", other::connections);
         steps.run("restart-kill", () -> restart(member::killAndRestart, keys, leases));

@@ -3,6 +3,7 @@ package dev.quoin.tests.scale.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.protocol.cost.CostListResponse;
 import dev.quoin.protocol.election.CampaignRequest;
 import dev.quoin.protocol.election.CampaignResponse;
 import dev.quoin.protocol.election.LeaderKey;
@@ -17,21 +18,27 @@ import dev.quoin.protocol.lock.LockRequest;
 import dev.quoin.protocol.lock.LockResponse;
 import dev.quoin.protocol.lock.UnlockRequest;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.quota.LimitRemoveRequest;
+import dev.quoin.protocol.quota.LimitRule;
+import dev.quoin.protocol.quota.LimitSetRequest;
 import dev.quoin.protocol.quota.QuotaListResponse;
 import dev.quoin.protocol.quota.QuotaRemoveRequest;
 import dev.quoin.protocol.quota.QuotaRule;
 import dev.quoin.protocol.quota.QuotaUsage;
+import dev.quoin.protocol.quota.UsageRequest;
+import dev.quoin.protocol.quota.UsageResponse;
 import dev.quoin.protocol.record.RecordRequest;
 import dev.quoin.protocol.record.RecordResponse;
 import dev.quoin.protocol.reflection.ServerReflectionRequest;
 import dev.quoin.protocol.reflection.ServerReflectionResponse;
+import dev.quoin.protocol.rpc.DeleteRangeResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.tests.harness.ApiStream;
 import dev.quoin.tests.harness.Poll;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The steps for locks, elections, prefix quotas, connections, and the services that describe the member. */
+/** The steps for locks, elections, quotas, connections, and the services that describe the member. */
 record OtherSteps(MeasuredMember member, Scale scale) {
     String lockAndElect() {
         Calls calls = member.calls();
@@ -96,8 +103,37 @@ record OtherSteps(MeasuredMember member, Scale scale) {
         return scale.keys() + " keys counted";
     }
 
+    String prefixUsage() {
+        UsageRequest request = UsageRequest.newBuilder()
+                .setPrefix(Scale.FIRST_KEY)
+                .setLimit(1000)
+                .build();
+        UsageResponse usage = member.calls().call(EtcdMethods.QUOTAS_USAGE, request, UsageResponse.class);
+        assertThat(usage.getTotal().getKeys()).isEqualTo(scale.keys());
+        return scale.keys() + " keys scanned";
+    }
+
+    String clientLimit() {
+        Calls calls = member.calls();
+        LimitRule rule = LimitRule.newBuilder()
+                .setClient("127.0.0.2")
+                .setMaxReadsPerSecond(1)
+                .build();
+        calls.call(
+                EtcdMethods.QUOTAS_SET_LIMIT,
+                LimitSetRequest.newBuilder().setRule(rule).build());
+        DeleteRangeResponse removed = calls.call(
+                EtcdMethods.QUOTAS_REMOVE_LIMIT,
+                LimitRemoveRequest.newBuilder().setClient(rule.getClient()).build(),
+                DeleteRangeResponse.class);
+        assertThat(removed.getDeleted()).isOne();
+        return "one rule";
+    }
+
     String describe() {
         Calls calls = member.calls();
+        assertThat(calls.call(EtcdMethods.COSTS_LIST, CostListResponse.class).getMinutesList())
+                .isNotEmpty();
         assertThat(calls.call(EtcdMethods.HEALTH_LIST, HealthListResponse.class).getStatusesMap())
                 .isNotEmpty();
         try (ApiStream health = calls.open(EtcdMethods.HEALTH_WATCH, HealthCheckRequest.getDefaultInstance())) {
@@ -118,7 +154,7 @@ record OtherSteps(MeasuredMember member, Scale scale) {
             calls.assertServing();
             assertThat(recording.next(RecordResponse.class).getRequestsList()).isNotEmpty();
         }
-        return "health, reflection, recorder";
+        return "costs, health, reflection, recorder";
     }
 
     String connections() {
