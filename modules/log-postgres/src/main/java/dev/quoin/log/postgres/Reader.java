@@ -25,6 +25,9 @@ final class Reader {
     private static final int MIN_ROWS = 2;
     private static final int MAX_ROWS = 1000;
 
+    /** After a failure, the engine rereads its last records. So many reads get past them with the fewest rows. */
+    private static final int READS_BEFORE_GROWTH = 50;
+
     private static final long MEASURE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Database database;
@@ -38,6 +41,7 @@ final class Reader {
     /** Shrinks after a failed query. A timeout or a proxy could otherwise end every read of a long backlog. */
     private int maxRows;
 
+    private int readsAtLimit;
     private String read;
     private long measuredAt = System.nanoTime() - MEASURE_NANOS;
 
@@ -99,7 +103,7 @@ final class Reader {
             limitRows(Math.max(MIN_ROWS, maxRows / 2));
             throw e;
         }
-        if (maxRows < MAX_ROWS) {
+        if (maxRows < MAX_ROWS && ++readsAtLimit >= READS_BEFORE_GROWTH) {
             limitRows(Math.min(MAX_ROWS, maxRows * 2));
         }
         return records.isEmpty() && first == after + 1 ? null : new LogBatch(first, records);
@@ -108,6 +112,7 @@ final class Reader {
     /** The limit is part of the text, because a prepared statement's generic plan cannot use a parameter's value. */
     private void limitRows(int rows) {
         maxRows = rows;
+        readsAtLimit = 0;
         read = READ.formatted(table.name(), table.oid(), rows);
     }
 }

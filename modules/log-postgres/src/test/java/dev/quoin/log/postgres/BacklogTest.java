@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BacklogTest {
     private static final int MAX_READS = 200;
 
+    /** After a failure, the engine drops the next batch, and reads these records again. */
+    private static final int REREAD_RECORDS = 64;
+
     @ParameterizedTest
     @ValueSource(ints = {700, 40})
     void catchesUpInShorterReads(int maxRows, @TempDir Path folder) throws IOException {
@@ -37,9 +40,17 @@ class BacklogTest {
             }
             config.put("url", proxy.url());
             List<String> read = new ArrayList<>();
+            boolean doubts = false;
             try (Client reader = new Client(2, config)) {
                 for (int i = 0; i < MAX_READS && read.size() < records.length; i++) {
-                    read.addAll(Client.result(reader.read(read.size()).exceptionally(_ -> List.of())));
+                    List<String> batch = Client.result(reader.read(read.size()).exceptionally(_ -> List.of()));
+                    if (doubts && !batch.isEmpty()) {
+                        read.subList(Math.max(0, read.size() - REREAD_RECORDS), read.size())
+                                .clear();
+                    } else {
+                        read.addAll(batch);
+                    }
+                    doubts = batch.isEmpty();
                 }
             }
             assertThat(read).containsExactly(records);
