@@ -32,14 +32,16 @@ final class Maintenance {
     private final DiskSpaceGuard diskSpace;
     private final DiscardedRanges discards;
 
-    /** The store's horizon at each table's last full compaction. Until it moves, another one could drop nothing. */
-    private final Map<ColumnFamilyHandle, Long> rewrittenAt = new ConcurrentHashMap<>();
+    private final Map<ColumnFamilyHandle, Rewrite> lastRewrites = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private final List<CompactRangeOptions> running = new ArrayList<>();
 
     @GuardedBy("this")
     private boolean stopped;
+
+    /** A full compaction of a table, with the store's horizon before it, and the deletions that it had to keep. */
+    private record Rewrite(long horizon, long deletions) {}
 
     Maintenance(RocksdbStore store, NativeOptions options, DiscardedRanges discards) {
         this.discards = discards;
@@ -74,8 +76,7 @@ final class Maintenance {
                 if (isMostlyDeleted(family, discards.remainder(family))) {
                     compactDiscardedRanges();
                     // The remainder is a guess, and a view may still keep it.
-                    if (isMostlyDeleted(family, discards.droppableBytes(family))
-                            && store.horizon() != rewrittenAt.getOrDefault(family, -1L)) {
+                    if (isMostlyDeleted(family, discards.droppableBytes(family)) && mayDropMore(family)) {
                         reclaim(List.of(family));
                     }
                 }
@@ -93,6 +94,16 @@ final class Maintenance {
     private boolean isMostlyDeleted(ColumnFamilyHandle family, long discarded) throws RocksDBException {
         LiveDataEstimate files = LiveDataEstimate.ofFiles(store.db(), family);
         return files.bytes() > MIN_COMPACTED_BYTES && files.left() - discarded < files.bytes() / 2;
+    }
+
+    /** While one view stays open, a compaction can drop only the rows that were written and deleted after it. */
+    private boolean mayDropMore(ColumnFamilyHandle family) throws RocksDBException {
+        Rewrite last = lastRewrites.get(family);
+        return last == null || last.horizon != store.horizon() || deletions(family) > 2 * last.deletions;
+    }
+
+    private long deletions(ColumnFamilyHandle family) throws RocksDBException {
+        return LiveDataEstimate.ofFiles(store.db(), family).deletions();
     }
 
     /** Frees the discarded blobs, whose size can only be guessed. This copies no blobs, so it needs little space. */
@@ -235,13 +246,14 @@ final class Maintenance {
                     compact(family, null, null);
                     discards.writeTombstone(family);
                 }
-                rewrittenAt.put(family, store.horizon());
+                long horizon = store.horizon();
                 collectBlobs(family, copiesBlobs);
                 try {
                     compact(family, null, null);
                 } finally {
                     collectBlobs(family, false);
                 }
+                lastRewrites.put(family, new Rewrite(horizon, deletions(family)));
             }
         } finally {
             diskSpace.refresh();

@@ -302,6 +302,22 @@ class DiscardedRangesTest implements StorageFixture {
         });
     }
 
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeKeepsFreeingRowsThatAreNewerThanAView() throws Exception {
+        onNearlyFullVolume(60, backend -> Records.commit(backend, 1, ONE, "k", "v"), backend -> {
+            try (ReadView _ = backend.openView()) {
+                for (int round = 0; round < 3; round++) {
+                    fill(backend);
+                    deleteFrom(backend, 0);
+                    backend.sync();
+                    assertThat(backend.stats().diskBytes()).isLessThan(RECORDS * 100L);
+                }
+            }
+        });
+    }
+
     /** The range is too small to get a tombstone at the sync, but the volume has no room for its copy. */
     @Test
     @Tag("full")
@@ -390,7 +406,7 @@ class DiscardedRangesTest implements StorageFixture {
                 random.nextBytes(value);
                 txn.put(TWO, key(i), value);
             }
-            txn.commit(1);
+            txn.commit(2);
         }
         backend.sync();
     }
