@@ -31,8 +31,9 @@ class WipedMemberIT {
             Member wiped = members.get(0);
             Member holder = members.get(1);
             Member lagging = members.get(2);
-            if (origin == Origin.GROWN || origin == Origin.FORCED) {
-                // Its original flags do not list the current members, so it could form no quorum with them.
+            // Its original flags do not list the current members. Flags that list them yield another cluster ID.
+            boolean foundsOtherCluster = origin == Origin.GROWN || origin == Origin.FORCED;
+            if (foundsOtherCluster) {
                 wiped.spec().flag("--initial-cluster", members.initialCluster());
             }
             writeAndAwaitReports(members, "early");
@@ -46,10 +47,19 @@ class WipedMemberIT {
             Eventually.until("the wiped member looks for peers", () -> wiped.timesLogged("started remote peer") > 0);
             lagging.launch();
 
-            StaleData.assertExitsWithoutServing(wiped, REFUSAL);
+            if (foundsOtherCluster) {
+                // As in etcd, it keeps waiting, because the peer may be the one with the wrong data.
+                Eventually.until("the refusal", () -> wiped.timesLogged("refused: cluster ID mismatch") > 0);
+                StaleData.assertWaits(lagging);
+            } else {
+                StaleData.assertExitsWithoutServing(wiped, REFUSAL);
+            }
             holder.start();
             lagging.awaitReady();
             assertThat(read(lagging)).isEqualTo("late");
+            if (foundsOtherCluster) {
+                StaleData.assertWaits(wiped);
+            }
         }
     }
 
