@@ -226,7 +226,7 @@ final class Maintenance {
         RocksDB db = store.db();
         long left = 0;
         for (ColumnFamilyHandle family : families) {
-            LiveDataEstimate rows = LiveDataEstimate.ofFiles(db, family)
+            LiveDataEstimate rows = LiveDataEstimate.ofFiles(db, family, store.horizon())
                     .withBytes(db.getLongProperty(family, "rocksdb.total-sst-files-size"));
             left += Math.max(0, rows.left() - discards.droppableBytes(family));
             if (copiesBlobs) {

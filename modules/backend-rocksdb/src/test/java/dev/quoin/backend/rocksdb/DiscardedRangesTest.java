@@ -318,6 +318,27 @@ class DiscardedRangesTest implements StorageFixture {
         });
     }
 
+    /** The volume has room for the rows that remain, but for no copy of those that the view keeps. */
+    @ParameterizedTest
+    @CsvSource({"18, 0", "18, 500", "24, 0", "24, 100"})
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeStaysWritableWhileAViewKeepsDeletedRows(int freeMegabytes, int remaining) throws Exception {
+        valueBytes = 1800;
+        onNearlyFullVolume(freeMegabytes, this::fill, backend -> {
+            try (ReadView _ = backend.openView()) {
+                deleteFrom(backend, remaining);
+                backend.sync();
+                assertThatThrownBy(backend::reclaim).hasMessageContaining("a compaction needs");
+                Records.commit(backend, 3, ONE, "k", "v");
+                backend.sync();
+            }
+            Records.commit(backend, 4, ONE, "k", "w");
+            backend.sync();
+            assertThat(backend.stats().diskBytes()).isLessThan(RECORDS * 100L);
+        });
+    }
+
     /** The range is too small to get a tombstone at the sync, but the volume has no room for its copy. */
     @Test
     @Tag("full")

@@ -25,7 +25,7 @@ final class Reader {
     private static final int MIN_ROWS = 2;
     private static final int MAX_ROWS = 1000;
 
-    /** After a failure, the engine rereads its last records. So many reads get past them with the fewest rows. */
+    /** Exceeds the reads of {@link #MIN_ROWS} that the engine needs to reread its last records after a failure. */
     private static final int READS_BEFORE_GROWTH = 50;
 
     private static final long MEASURE_NANOS = Duration.ofSeconds(10).toNanos();
