@@ -31,6 +31,7 @@ final class Maintenance {
     private final long filterBytes;
     private final DiskSpaceGuard diskSpace;
     private final DiscardedRanges discards;
+    private final RemainingRows remainingRows;
 
     private final Map<ColumnFamilyHandle, Rewrite> lastRewrites = new ConcurrentHashMap<>();
 
@@ -49,6 +50,7 @@ final class Maintenance {
         this.cache = options.cache;
         this.filterBytes = options.memtableFilterBytes;
         this.diskSpace = options.diskSpace;
+        this.remainingRows = new RemainingRows(store, diskSpace, discards, this::isStopped);
     }
 
     /** Estimates the bytes that a flush would write, excluding records that were deleted before the flush. */
@@ -226,9 +228,7 @@ final class Maintenance {
         RocksDB db = store.db();
         long left = 0;
         for (ColumnFamilyHandle family : families) {
-            LiveDataEstimate rows = LiveDataEstimate.ofFiles(db, family, store.horizon())
-                    .withBytes(db.getLongProperty(family, "rocksdb.total-sst-files-size"));
-            left += Math.max(0, rows.left() - discards.droppableBytes(family));
+            left += remainingRows.bytes(family);
             if (copiesBlobs) {
                 left += db.getLongProperty(family, "rocksdb.live-blob-file-size")
                         - db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size");

@@ -3,7 +3,6 @@ package dev.quoin.backend.rocksdb;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
@@ -364,26 +363,7 @@ class DiscardedRangesTest implements StorageFixture {
 
     private void onNearlyFullVolume(long freeMegabytes, Consumer<StorageBackend> fill, Consumer<StorageBackend> test)
             throws Exception {
-        assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=320m", "tmpfs", directory.toString()),
-                "this user may not mount a file system");
-        try (StorageBackend backend = open()) {
-            fill.accept(backend);
-            String ballast = Long.toString(directory.toFile().getUsableSpace() - (freeMegabytes << 20));
-            assertThat(run(
-                            "fallocate",
-                            "-l",
-                            ballast,
-                            directory.resolve("ballast").toString()))
-                    .isTrue();
-            test.accept(backend);
-        } finally {
-            var _ = run("umount", "-l", directory.toString());
-        }
-    }
-
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        return new ProcessBuilder(command).start().waitFor() == 0;
+        NearlyFullVolume.run(this, freeMegabytes, fill, test);
     }
 
     private void fillLargeAndSmall(StorageBackend backend) {
