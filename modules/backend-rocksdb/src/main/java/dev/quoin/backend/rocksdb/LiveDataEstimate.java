@@ -1,10 +1,5 @@
 package dev.quoin.backend.rocksdb;
 
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -21,27 +16,11 @@ import org.rocksdb.TableProperties;
  */
 record LiveDataEstimate(long bytes, long entries, long deletions) {
     static LiveDataEstimate ofFiles(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {
-        return ofFiles(db, family, _ -> true);
-    }
-
-    /** Counts the tombstones only of files up to a horizon. A view may keep the records that later ones delete. */
-    static LiveDataEstimate ofFiles(RocksDB db, ColumnFamilyHandle family, long horizon) throws RocksDBException {
-        Set<Path> passed = db.getColumnFamilyMetaData(family).levels().stream()
-                .flatMap(level -> level.files().stream())
-                .filter(file -> file.largestSeqno() <= horizon)
-                .map(file -> Path.of(file.fileName()).getFileName())
-                .collect(Collectors.toSet());
-        return ofFiles(db, family, path -> passed.contains(Path.of(path).getFileName()));
-    }
-
-    private static LiveDataEstimate ofFiles(RocksDB db, ColumnFamilyHandle family, Predicate<String> countsTombstones)
-            throws RocksDBException {
         long entries = 0;
         long deletions = 0;
-        for (Map.Entry<String, TableProperties> file :
-                db.getPropertiesOfAllTables(family).entrySet()) {
-            entries += file.getValue().getNumEntries();
-            deletions += countsTombstones.test(file.getKey()) ? file.getValue().getNumDeletions() : 0;
+        for (TableProperties table : db.getPropertiesOfAllTables(family).values()) {
+            entries += table.getNumEntries();
+            deletions += table.getNumDeletions();
         }
         long bytes = db.getLongProperty(family, "rocksdb.total-sst-files-size")
                 + db.getLongProperty(family, "rocksdb.total-blob-file-size");

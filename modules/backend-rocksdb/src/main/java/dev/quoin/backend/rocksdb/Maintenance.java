@@ -50,7 +50,7 @@ final class Maintenance {
         this.cache = options.cache;
         this.filterBytes = options.memtableFilterBytes;
         this.diskSpace = options.diskSpace;
-        this.remainingRows = new RemainingRows(store, diskSpace, discards, this::isStopped);
+        this.remainingRows = new RemainingRows(store, options, discards, this::isStopped);
     }
 
     /** Estimates the bytes that a flush would write, excluding records that were deleted before the flush. */
@@ -228,11 +228,11 @@ final class Maintenance {
         RocksDB db = store.db();
         long left = 0;
         for (ColumnFamilyHandle family : families) {
-            left += remainingRows.bytes(family);
-            if (copiesBlobs) {
-                left += db.getLongProperty(family, "rocksdb.live-blob-file-size")
-                        - db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size");
-            }
+            long blobs = copiesBlobs
+                    ? db.getLongProperty(family, "rocksdb.live-blob-file-size")
+                            - db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size")
+                    : 0;
+            left += remainingRows.bytes(family, blobs) + blobs;
         }
         return left;
     }

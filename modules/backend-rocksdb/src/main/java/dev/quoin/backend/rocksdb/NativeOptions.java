@@ -66,6 +66,9 @@ final class NativeOptions {
     /** The size of a memtable's Bloom filter. RocksDB counts the whole filter once the memtable has a record. */
     final long memtableFilterBytes;
 
+    /** The size from which the values of rarely read tables go to blob files. */
+    final long blobSize;
+
     /** Limits compactions to the free disk space. */
     final DiskSpaceGuard diskSpace;
 
@@ -75,6 +78,7 @@ final class NativeOptions {
         cache = natives.add(new HyperClockCache(config.blockCacheSize(), 0, -1, false));
         database = natives.add(Objects.requireNonNull(DBOptions.getDBOptionsFromProps(DATABASE_BY_NAME)));
         memtableFilterBytes = (long) (config.memtableSize() * BLOOM_SHARE);
+        blobSize = config.blobSize();
         diskSpace = new DiskSpaceGuard(directory, database, natives);
         durability();
         background(config, natives);
@@ -93,7 +97,7 @@ final class NativeOptions {
         rarelyRead = sparseFamily(config, format, natives)
                 .setLevel0FileNumCompactionTrigger(MANY_FILES)
                 .setEnableBlobFiles(true)
-                .setMinBlobSize(config.blobSize())
+                .setMinBlobSize(blobSize)
                 .setBlobFileSize(config.fileSize())
                 .setBlobCompressionType(config.compression());
     }

@@ -18,8 +18,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests with generated tables that a compaction on a nearly full volume either fits or does not start.
@@ -30,14 +30,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FullVolumeReclaimTest implements StorageFixture {
     private static final List<Integer> VALUE_BYTES = List.of(8, 400, 1800, 4000, 1 << 20);
     private static final int MAX_ROWS = 60_000;
-    private static final int GROUPS = 2;
+    private static final int GROUPS = 3;
 
     @TempDir
     Path directory;
 
     private long index;
 
-    private enum Fate {
+    enum Fate {
         KEPT,
         DELETED,
         DISCARDED
@@ -47,7 +47,7 @@ class FullVolumeReclaimTest implements StorageFixture {
     private record Group(int prefix, int rows, int valueBytes, Fate fate) {
         static Group random(int prefix, SplittableRandom random) {
             int valueBytes = VALUE_BYTES.get(random.nextInt(VALUE_BYTES.size()));
-            int rows = Math.min(MAX_ROWS, random.nextInt(8 << 20, 40 << 20) / valueBytes);
+            int rows = Math.min(MAX_ROWS, random.nextInt(2 << 20, 36 << 20) / valueBytes);
             // The first group always goes, so that there is something to free.
             return new Group(prefix, rows, valueBytes, Fate.values()[random.nextInt(prefix == 0 ? 1 : 0, 3)]);
         }
@@ -79,23 +79,34 @@ class FullVolumeReclaimTest implements StorageFixture {
         List<Group> groups = IntStream.range(0, GROUPS)
                 .mapToObj(prefix -> Group.random(prefix, random))
                 .toList();
-        check(groups, random.nextInt(18, 40), random.nextBoolean());
+        check(groups, random.nextInt(18, 40), random.nextInt(GROUPS + 1));
     }
 
     /** Most rows are deleted, but they are small, so their count says little about the bytes that remain. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void storeStaysWritableIfTheRemainingRowsAreLarger(boolean hasView) throws Exception {
-        check(List.of(new Group(0, MAX_ROWS, 8, Fate.DELETED), new Group(1, 20_000, 1800, Fate.KEPT)), 28, hasView);
+    @CsvSource({"KEPT, 0, 3", "KEPT, 1, 3", "KEPT, 0, 0", "DELETED, 0, 1"})
+    void storeStaysWritableIfTheRemainingRowsAreLarger(Fate large, int blobs, int viewFrom) throws Exception {
+        check(
+                List.of(
+                        new Group(0, MAX_ROWS, 8, Fate.DELETED),
+                        new Group(1, 20_000, 1800, large),
+                        new Group(2, blobs, 1 << 20, blobs == 0 ? Fate.DELETED : Fate.KEPT)),
+                30,
+                viewFrom);
     }
 
-    private void check(List<Group> groups, int freeMegabytes, boolean hasView) throws Exception {
+    /** Removes the groups in turn, and opens a view before the one with the number {@code viewFrom}. */
+    private void check(List<Group> groups, int freeMegabytes, int viewFrom) throws Exception {
         NearlyFullVolume.run(this, freeMegabytes, backend -> fill(backend, groups), backend -> {
-            try (ReadView _ = hasView ? backend.openView() : null) {
-                groups.forEach(group -> remove(backend, group));
+            groups.subList(0, viewFrom).forEach(group -> remove(backend, group));
+            try (ReadView _ = viewFrom < GROUPS ? backend.openView() : null) {
+                groups.subList(viewFrom, GROUPS).forEach(group -> remove(backend, group));
                 assertWritableAroundReclaim(backend);
             }
             assertWritableAroundReclaim(backend);
+            if (groups.stream().noneMatch(group -> group.fate == Fate.KEPT)) {
+                assertThat(backend.stats().diskBytes()).isLessThan(1 << 20);
+            }
             try (ReadView view = backend.openView()) {
                 for (Group group : groups) {
                     if (group.fate != Fate.DISCARDED) {
@@ -134,6 +145,7 @@ class FullVolumeReclaimTest implements StorageFixture {
             }
             txn.commit(++index);
         }
+        backend.sync();
     }
 
     private void assertWritableAroundReclaim(StorageBackend backend) {
