@@ -41,8 +41,8 @@ final class DiscardedRanges {
 
     private static final long NO_TOMBSTONE = Long.MAX_VALUE;
 
-    /** The time after a range's first tombstone in which a compaction waits for the reads that were in flight. */
-    private static final Duration READ_GRACE = Duration.ofSeconds(1);
+    /** The time after a range's first tombstone, or another deletion, in which a compaction waits for earlier reads. */
+    static final Duration READ_GRACE = Duration.ofSeconds(1);
 
     private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
     private static final String BLOB_BYTES = "rocksdb.live-blob-file-size";

@@ -7,6 +7,7 @@ import dev.quoin.backend.support.Meter;
 import dev.quoin.backend.support.StorageErrors;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ final class Maintenance {
     /** Minimum table size for which a compaction to free space is worthwhile. */
     private static final long MIN_COMPACTED_BYTES = 2L << 20;
 
+    /** A sync may hold up the writer, so scans that end in a refusal get at most a tenth of the time. */
+    private static final int REST_PER_SCAN = 9;
+
     private final RocksdbStore store;
     private final Cache cache;
     private final long filterBytes;
@@ -34,6 +38,7 @@ final class Maintenance {
     private final RemainingRows remainingRows;
 
     private final Map<ColumnFamilyHandle, Rewrite> lastRewrites = new ConcurrentHashMap<>();
+    private final Map<ColumnFamilyHandle, Long> restEnds = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private final List<CompactRangeOptions> running = new ArrayList<>();
@@ -79,7 +84,7 @@ final class Maintenance {
                     compactDiscardedRanges();
                     // The remainder is a guess, and a view may still keep it.
                     if (isMostlyDeleted(family, discards.droppableBytes(family)) && mayDropMore(family)) {
-                        reclaim(List.of(family));
+                        reclaimInSync(family);
                     }
                 }
             } catch (RocksDBException e) {
@@ -90,6 +95,20 @@ final class Maintenance {
                 }
                 // The next sync retries. By then, more data may be deleted or more space may be free.
             }
+        }
+    }
+
+    private void reclaimInSync(ColumnFamilyHandle family) throws RocksDBException {
+        Long restEnd = restEnds.get(family);
+        if (restEnd != null && System.nanoTime() - restEnd < 0) {
+            return;
+        }
+        long scanned = remainingRows.scanNanos();
+        try {
+            reclaim(List.of(family), Duration.ZERO);
+        } catch (StorageException e) {
+            restEnds.put(family, System.nanoTime() + REST_PER_SCAN * (remainingRows.scanNanos() - scanned));
+            throw e;
         }
     }
 
@@ -212,19 +231,24 @@ final class Maintenance {
 
     /** Compacts whole tables, and copies their live blobs to new files. */
     void reclaim(List<ColumnFamilyHandle> families) throws RocksDBException {
-        if (!diskSpace.fits(left(families, true))) {
+        reclaim(families, DiscardedRanges.READ_GRACE);
+    }
+
+    private void reclaim(List<ColumnFamilyHandle> families, Duration readGrace) throws RocksDBException {
+        if (!diskSpace.fits(left(families, true, readGrace))) {
             for (ColumnFamilyHandle family : families) {
                 discards.writeTombstone(family);
                 discards.awaitDroppable(family);
             }
             // Only a compaction shows which blobs are obsolete.
-            rewrite(families, false);
+            rewrite(families, false, readGrace);
         }
-        rewrite(families, true);
+        rewrite(families, true, readGrace);
     }
 
     /** Estimates the bytes that a compaction writes. Counts of rows say nothing about the size of their blobs. */
-    private long left(List<ColumnFamilyHandle> families, boolean copiesBlobs) throws RocksDBException {
+    private long left(List<ColumnFamilyHandle> families, boolean copiesBlobs, Duration readGrace)
+            throws RocksDBException {
         RocksDB db = store.db();
         long left = 0;
         for (ColumnFamilyHandle family : families) {
@@ -232,14 +256,15 @@ final class Maintenance {
                     ? db.getLongProperty(family, "rocksdb.live-blob-file-size")
                             - db.getLongProperty(family, "rocksdb.live-blob-file-garbage-size")
                     : 0;
-            left += remainingRows.bytes(family, blobs) + blobs;
+            left += remainingRows.bytes(family, blobs, readGrace) + blobs;
         }
         return left;
     }
 
-    private void rewrite(List<ColumnFamilyHandle> families, boolean copiesBlobs) throws RocksDBException {
+    private void rewrite(List<ColumnFamilyHandle> families, boolean copiesBlobs, Duration readGrace)
+            throws RocksDBException {
         try {
-            diskSpace.allow(left(families, copiesBlobs));
+            diskSpace.allow(left(families, copiesBlobs, readGrace));
             for (ColumnFamilyHandle family : families) {
                 if (!discards.writeTombstone(family)) {
                     // The compaction ends the write stall that has blocked the tombstone.

@@ -1,8 +1,7 @@
 package dev.quoin.backend.rocksdb;
 
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.rocksdb.ColumnFamilyHandle;
@@ -10,6 +9,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.SstFileMetaData;
 import org.rocksdb.TableProperties;
 
 /**
@@ -19,9 +19,6 @@ import org.rocksdb.TableProperties;
  * rows may be the large ones, and a view may keep the others. Unless the whole table fits, its live rows are read.
  */
 final class RemainingRows {
-    /** How long an estimate waits for the reads that are in flight. */
-    private static final Duration READ_GRACE = Duration.ofSeconds(1);
-
     private static final int ROWS_PER_CHECK = 256;
     private static final int BLOB_REFERENCE_BYTES = 16;
     private static final byte[] NO_BYTES = {};
@@ -30,16 +27,7 @@ final class RemainingRows {
     private final NativeOptions options;
     private final DiscardedRanges discards;
     private final BooleanSupplier isStopped;
-    private final Map<ColumnFamilyHandle, Scan> lastScans = new ConcurrentHashMap<>();
-
-    /** The horizon of a view that has outlasted the grace, and is not awaited again. */
-    private volatile long longView = -1;
-
-    /** The size of a table's live rows. That of an incomplete scan is a lower bound. */
-    private record Scan(Content content, long bytes, boolean isComplete) {}
-
-    /** Changes with every write to a table. */
-    private record Content(LiveDataEstimate files, long unflushedEntries) {}
+    private final LongAdder scanNanos = new LongAdder();
 
     RemainingRows(RocksdbStore store, NativeOptions options, DiscardedRanges discards, BooleanSupplier isStopped) {
         this.store = store;
@@ -48,52 +36,63 @@ final class RemainingRows {
         this.isStopped = isStopped;
     }
 
-    /** Returns the estimate for a compaction that also copies {@code blobBytes}, which it leaves out. */
-    long bytes(ColumnFamilyHandle family, long blobBytes) throws RocksDBException {
+    /**
+     * Returns the estimate without blobs.
+     *
+     * @param blobBytes the blobs that the compaction also copies
+     * @param readGrace how long to wait for views that may keep deleted rows
+     */
+    long bytes(ColumnFamilyHandle family, long blobBytes, Duration readGrace) throws RocksDBException {
         RocksDB db = store.db();
         LiveDataEstimate files = LiveDataEstimate.ofFiles(db, family)
                 .withBytes(db.getLongProperty(family, "rocksdb.total-sst-files-size"));
         if (options.diskSpace.fits(files.bytes() + blobBytes) || !options.diskSpace.fits(blobBytes)) {
             return Math.max(0, files.left() - discards.droppableBytes(family));
         }
-        Content content =
-                new Content(files, LiveDataEstimate.ofMemtables(db, family, 0).entries());
-        Scan last = lastScans.get(family);
-        if (last != null && last.content.equals(content) && (last.isComplete || !options.diskSpace.fits(last.bytes))) {
-            return last.bytes;
-        }
         try (ReadOptions read = new ReadOptions().setFillCache(false);
                 RocksIterator rows = db.newIterator(family, read)) {
-            if (isStopped.getAsBoolean() || !awaitEarlierViews()) {
+            if (isStopped.getAsBoolean() || !awaitViewsBefore(lastWrite(family), readGrace)) {
                 return files.bytes();
             }
-            Scan scan = scan(family, content, rows);
-            lastScans.put(family, scan);
-            return scan.bytes;
+            long start = System.nanoTime();
+            long bytes = scan(family, files.bytes(), rows);
+            scanNanos.add(System.nanoTime() - start);
+            return bytes;
         }
     }
 
-    /** Returns true once no view can keep a row that is deleted by now. */
-    private boolean awaitEarlierViews() throws RocksDBException {
-        long now = store.db().getLatestSequenceNumber();
-        long deadline = System.nanoTime() + READ_GRACE.toNanos();
-        for (long horizon = store.horizon(); horizon < now; horizon = store.horizon()) {
-            if (horizon == longView || System.nanoTime() - deadline > 0) {
-                longView = horizon;
-                return false;
-            }
+    /** Returns the time that all scans have taken. */
+    long scanNanos() {
+        return scanNanos.sum();
+    }
+
+    /** Returns a sequence number from which a view sees all writes to a table so far. */
+    private long lastWrite(ColumnFamilyHandle family) throws RocksDBException {
+        if (LiveDataEstimate.ofMemtables(store.db(), family, 0).entries() > 0) {
+            return store.db().getLatestSequenceNumber();
+        }
+        return store.db().getColumnFamilyMetaData(family).levels().stream()
+                .flatMap(level -> level.files().stream())
+                .mapToLong(SstFileMetaData::largestSeqno)
+                .max()
+                .orElse(0);
+    }
+
+    private boolean awaitViewsBefore(long sequence, Duration grace) throws RocksDBException {
+        long deadline = System.nanoTime() + grace.toNanos();
+        while (store.horizon() < sequence && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
-        return true;
+        return store.horizon() >= sequence;
     }
 
-    /** Sums the rows at the table's average compression, and stops once they do not fit. */
-    private Scan scan(ColumnFamilyHandle family, Content content, RocksIterator rows) throws RocksDBException {
+    /** Sums the rows at the table's average compression. Returns the table's size as soon as they do not fit. */
+    private long scan(ColumnFamilyHandle family, long tableBytes, RocksIterator rows) throws RocksDBException {
         long raw = 1;
         for (TableProperties file : store.db().getPropertiesOfAllTables(family).values()) {
             raw += file.getRawKeySize() + file.getRawValueSize();
         }
-        double compression = (double) content.files.bytes() / raw;
+        double compression = (double) tableBytes / raw;
         boolean hasBlobs = store.db().getLongProperty(family, "rocksdb.live-blob-file-size") > 0;
         long bytes = 0;
         long count = 0;
@@ -104,10 +103,10 @@ final class RemainingRows {
             bytes += hasBlobs && value >= options.blobSize ? BLOB_REFERENCE_BYTES : value;
             if (++count % ROWS_PER_CHECK == 0
                     && (isStopped.getAsBoolean() || !options.diskSpace.fits((long) (bytes * compression)))) {
-                break;
+                return tableBytes;
             }
         }
         rows.status();
-        return new Scan(content, (long) (bytes * compression), !rows.isValid());
+        return (long) (bytes * compression);
     }
 }

@@ -338,6 +338,20 @@ class DiscardedRangesTest implements StorageFixture {
         });
     }
 
+    @Test
+    @Tag("full")
+    @Tag("gate")
+    void nearlyFullVolumeFreesRowsThatWereDeletedBeforeAView() throws Exception {
+        onNearlyFullVolume(20, this::fill, backend -> {
+            deleteFrom(backend, 100);
+            try (ReadView _ = backend.openView()) {
+                Records.commit(backend, 3, ONE, "k", "v");
+                backend.sync();
+                assertThat(backend.stats().diskBytes()).isLessThan(RECORDS * 100L);
+            }
+        });
+    }
+
     /** The range is too small to get a tombstone at the sync, but the volume has no room for its copy. */
     @Test
     @Tag("full")
