@@ -76,7 +76,7 @@ class ClusterIT {
         session.awaitText("All 3 members are reachable.");
         session.awaitText("started the last election");
         assertThat(row("this member")).containsText("m0");
-        session.awaitText("Requests since the members started");
+        session.awaitText("Calls/s by user, highest peaks");
     }
 
     @Test
