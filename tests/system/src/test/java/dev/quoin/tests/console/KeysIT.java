@@ -103,7 +103,9 @@ class KeysIT {
         session.item("All keys").focus();
         session.item("/app/").waitFor();
         session.page().keyboard().press("ArrowDown");
-        assertThat(session.item("/app/")).isFocused();
+        // Other classes share the cluster, and may have added an earlier folder.
+        assertThat(session.page().getByRole(AriaRole.TREEITEM).nth(1)).isFocused();
+        session.item("/app/").focus();
         session.page().keyboard().press("ArrowRight");
         session.item("config").waitFor();
         session.page().keyboard().press("ArrowDown");
