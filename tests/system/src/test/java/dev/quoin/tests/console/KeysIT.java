@@ -467,19 +467,19 @@ class KeysIT {
 
     @Test
     void asksBeforeDiscardingDraft() {
-        cluster.putAll(List.of("/work/draft", "/work/elsewhere"), "stored");
-        session.openKey("/work/draft");
+        cluster.putAll(List.of("/edit/draft", "/edit/elsewhere"), "stored");
+        session.openKey("/edit/draft");
         session.button("Edit").click();
         session.editor().fill("unsaved");
 
         session.item("elsewhere").click();
         session.confirm("Cancel");
-        assertThat(session.page()).hasURL(Pattern.compile(BrowserSession.encode("/work/draft") + "$"));
+        assertThat(session.page()).hasURL(Pattern.compile(BrowserSession.encode("/edit/draft") + "$"));
         assertThat(session.editor()).hasValue("unsaved");
 
         session.item("elsewhere").click();
         session.confirm("Discard");
-        assertThat(session.page().locator("h2.key")).hasText("/work/elsewhere");
+        assertThat(session.page().locator("h2.key")).hasText("/edit/elsewhere");
     }
 
     @Test
