@@ -7,6 +7,12 @@ import org.jspecify.annotations.Nullable;
  * etcd, the leader decides the cluster version.
  */
 public final class ClusterVersion {
+    /** The highest cluster version that Quoin serves. */
+    public static final String SERVED = "3.7.0";
+
+    /** The newest etcd version that has the storage schema and the log entries of {@link #SERVED}. */
+    public static final String NEWEST_READABLE = "3.8.0";
+
     /** The version of a new cluster until all members have reported theirs. */
     private static final String LOWEST = "3.0.0";
 
@@ -14,7 +20,22 @@ public final class ClusterVersion {
 
     /** Returns the cluster version for an API version such as {@code 3.7.1}. */
     public static String of(String apiVersion) {
-        return part(apiVersion, 0) + "." + part(apiVersion, 1) + ".0";
+        return minor(apiVersion) + ".0";
+    }
+
+    /** Returns the major and minor numbers of a version, such as {@code 3.7}. */
+    public static String minor(String version) {
+        return part(version, 0) + "." + part(version, 1);
+    }
+
+    /** Returns true if Quoin can take over data of an etcd version. */
+    public static boolean isReadable(String version) {
+        return !isAbove(version, NEWEST_READABLE);
+    }
+
+    /** Returns the cluster version under which Quoin serves data of an etcd version. */
+    public static String served(String version) {
+        return isAbove(version, SERVED) && isReadable(version) ? SERVED : version;
     }
 
     /**
@@ -27,6 +48,10 @@ public final class ClusterVersion {
     public static @Nullable String next(@Nullable String agreed, @Nullable String lowest, @Nullable String target) {
         if (agreed == null) {
             return lowest == null ? LOWEST : of(lowest);
+        }
+        if (!served(agreed).equals(agreed)) {
+            // Do not wait for all members: one that was added cannot start until the version is lowered.
+            return SERVED;
         }
         if (lowest == null) {
             return null;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides read-only access to the data directory of a stopped etcd member, for etcd 3.4 to 3.7. Exposes the member's
+ * Provides read-only access to the data directory of a stopped etcd member, for etcd 3.4 to 3.8. Exposes the member's
  * database, and the log entries that the member has not applied.
  */
 public final class EtcdDirectory implements Closeable {
@@ -91,7 +91,10 @@ public final class EtcdDirectory implements Closeable {
         if (index > log.lastIndex() && index > 0) {
             throw new WalException(
                     wal,
-                    "ends at entry " + log.lastIndex() + ", expected " + index + ", which the database has applied");
+                    "ends at entry " + log.lastIndex() + ", but the database has applied entry " + index
+                            + ", as can happen if etcd crashes: start etcd once in its cluster, stop it after it has"
+                            + " caught up, and import again. If the cluster is lost, restore " + database.path()
+                            + " as a snapshot, with --skip-hash-check");
         }
         long logged = index == 0 ? 0 : log.term(index);
         long term = logged == 0 ? database.term() : logged;

@@ -41,7 +41,7 @@ final class EtcdEntries {
                             entry,
                             Kind.COMMAND,
                             List.of(),
-                            DirectoryIds.of(V2Requests.toV3(entry.getData()), directoryIds)
+                            DirectoryIds.of(SourceVersion.served(V2Requests.toV3(entry.getData())), directoryIds)
                                     .toByteArray());
                 case EntryConfChange -> {
                     ConfChange change = ConfChange.parseFrom(entry.getData());

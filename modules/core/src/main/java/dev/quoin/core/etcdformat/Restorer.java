@@ -9,6 +9,7 @@ import dev.quoin.api.storage.Table;
 import dev.quoin.core.cluster.Alarms;
 import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.cluster.ClusterVersion;
 import dev.quoin.core.cluster.EtcdJson;
 import dev.quoin.core.store.Keys;
 import dev.quoin.core.store.RevisionBump;
@@ -70,6 +71,7 @@ public final class Restorer {
      */
     public static void run(EtcdFile file, StorageBackend backend, Target target, LongConsumer progress)
             throws IOException {
+        SourceVersion.requireReadable(file);
         KeyImport keys = new KeyImport(file, progress);
         try (RevisionLoader loader = keys.load(backend)) {
             Restorer restorer = new Restorer(file, loader, keys.lastRevision());
@@ -112,7 +114,7 @@ public final class Restorer {
             if (!version.matches("[0-9]{1,9}\\.[0-9]{1,9}\\.[0-9]{1,9}.*")) {
                 throw new IllegalArgumentException("is not a version, expected one like 3.7.0");
             }
-            ClusterTable.version(loader.rows(version.length()), version);
+            ClusterTable.version(loader.rows(version.length()), ClusterVersion.served(version));
         }
     }
 
@@ -190,7 +192,7 @@ public final class Restorer {
     private void downgrade(ByteBuffer key, ByteBuffer value) {
         if (key.equals(ByteBuffer.wrap(EtcdBuckets.DOWNGRADE))) {
             String target = EtcdJson.downgradeTarget(Keys.copy(value));
-            if (!target.isEmpty()) {
+            if (SourceVersion.isPendingDowngrade(target)) {
                 ClusterTable.downgrade(loader.rows(target.length()), target);
             }
         }

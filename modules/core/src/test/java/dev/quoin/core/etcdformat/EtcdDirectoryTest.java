@@ -21,6 +21,7 @@ import dev.quoin.etcd.files.wal.EtcdWalWriter;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import dev.quoin.protocol.internal.Metadata;
 import dev.quoin.protocol.membership.ClusterMemberAttrSetRequest;
+import dev.quoin.protocol.membership.ClusterVersionSetRequest;
 import dev.quoin.protocol.raft.Entry;
 import dev.quoin.protocol.raft.EntryType;
 import dev.quoin.protocol.raft.HardState;
@@ -39,6 +40,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests etcd data directories whose log does not start at index 1. This is the case if the directory was exported, or
@@ -71,13 +74,17 @@ class EtcdDirectoryTest {
      * @param directoryId the ID of the exported directory, or 0 for an etcd directory
      */
     private static void database(Path file, int entries, long directoryId) throws IOException {
+        database(file, entries, directoryId, "3.7.0");
+    }
+
+    private static void database(Path file, int entries, long directoryId, String version) throws IOException {
         RandomStore made = new RandomStore(entries);
         made.change(entries - 1);
         made.environment();
         Store.Pinned pinned = made.store().pin();
         try (StoreView view = pinned.view();
                 BboltStream stream =
-                        new BboltStream(new EtcdView(view, new EtcdView.Position(pinned.appliedIndex(), 3), null)
+                        new BboltStream(new EtcdView(view, new EtcdView.Position(pinned.appliedIndex(), 3), version)
                                 .directoryIds(DirectoryIds.row(view.backend(), MEMBER, directoryId))
                                 .buckets());
                 FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -200,6 +207,62 @@ class EtcdDirectoryTest {
         assertThatThrownBy(() -> EtcdDirectory.open(directory, null))
                 .isInstanceOf(BboltException.class)
                 .hasMessageContaining("has applied entries up to 20, expected 100 according to the WAL");
+    }
+
+    @Test
+    void saysHowToRecoverIfDatabaseIsAheadOfLog() throws IOException {
+        database(snap.resolve("db"), OWN);
+        try (EtcdWalWriter log = log()) {
+            entries(log, 1, OWN - 1, 3);
+            log.state(committed(OWN - 1, 3));
+        }
+        assertThatThrownBy(() -> EtcdDirectory.open(directory, null))
+                .hasMessageContainingAll(
+                        "ends at entry 19", "start etcd once in its cluster", "restore " + snap.resolve("db"));
+    }
+
+    /** Imports a database and a request that sets the version, and returns the two versions after the import. */
+    private List<String> importedVersions(String stored, String logged) throws IOException {
+        database(snap.resolve("db"), OWN, 0, stored);
+        try (EtcdWalWriter log = log()) {
+            log.snapshot(snapshot(OWN, 3));
+            log.entry(Entry.newBuilder()
+                    .setType(EntryType.EntryNormal)
+                    .setIndex(OWN + 1)
+                    .setTerm(3)
+                    .setData(InternalRaftRequest.newBuilder()
+                            .setClusterVersionSet(
+                                    ClusterVersionSetRequest.newBuilder().setVer(logged))
+                            .build()
+                            .toByteString())
+                    .build());
+            log.state(committed(OWN + 1, 3));
+        }
+        StorageBackend store = RandomStore.backend();
+        try (EtcdDirectory etcd = EtcdDirectory.open(directory, null)) {
+            LoggedEntry entry =
+                    Restored.takeOver(etcd, store, bytes -> {}).entries().next();
+            try (ReadView view = store.openView()) {
+                return List.of(
+                        String.valueOf(ClusterTable.version(view)),
+                        InternalRaftRequest.parseFrom(entry.data())
+                                .getClusterVersionSet()
+                                .getVer());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.0, 3.5.0", "3.7.0, 3.7.0", "3.8.0, 3.7.0"})
+    void storesVersionThatMembersServe(String source, String stored) throws IOException {
+        assertThat(importedVersions(source, source)).containsExactly(stored, stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.9.0, 3.8.0, 3.9", "3.8.0, 3.9.0, 3.9", "3.10.0, 3.8.0, 3.10", "4.0.0, 4.0.0, 4.0"})
+    void refusesVersionAfterEtcd38(String stored, String logged, String named) {
+        assertThatThrownBy(() -> importedVersions(stored, logged))
+                .hasMessageContainingAll("has data of etcd " + named + ",", "downgrade the etcd cluster to 3.8");
     }
 
     /**

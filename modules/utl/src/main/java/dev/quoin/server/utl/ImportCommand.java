@@ -25,7 +25,7 @@ final class ImportCommand {
                         "import",
                         "--from-etcd DIR --data-dir DIR [--backend NAME] [--from-wal-dir DIR] [--wal-dir DIR]"
                                 + " [--discard-v2-keys]",
-                        "Imports the data of a stopped etcd member (3.4 to 3.7). The source is not modified.")
+                        "Imports the data of a stopped etcd member (3.4 to 3.8). The source is not modified.")
                 .flags(
                         Flag.string("from-etcd", "", "the data directory of etcd"),
                         Flag.string(

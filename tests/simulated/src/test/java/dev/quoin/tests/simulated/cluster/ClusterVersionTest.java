@@ -12,14 +12,14 @@ import dev.quoin.tests.simulated.fixture.NodeFixture.SimulatedHome;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a cluster that starts from the data of an older etcd release. The cluster version must rise to the version that
+ * Tests a cluster that starts from the data of another etcd release. The cluster version must change to the version that
  * the members serve.
  */
 class ClusterVersionTest {
-    private static void rises(String stored) {
+    private static void reachesServedVersion(String stored) {
         SimulatedHome slot = new SimulatedHome(txn -> ClusterTable.version(txn, stored));
         try (NodeFixture fixture = new NodeFixture(FeatureOptions.DEFAULT, AuditHook.NONE, slot)) {
-            fixture.run("the cluster's version rises from " + stored, () -> {
+            fixture.run("the cluster's version changes from " + stored, () -> {
                 try (ReadView view = fixture.backend().openView()) {
                     return "3.7.0".equals(ClusterTable.version(view));
                 }
@@ -29,8 +29,14 @@ class ClusterVersionTest {
 
     @Test
     void upgradesOlderVersion() {
-        rises("3.5.0");
-        rises("3.6.0");
+        reachesServedVersion("3.5.0");
+        reachesServedVersion("3.6.0");
+    }
+
+    @Test
+    void lowersVersionOfEtcd38EvenIfAMemberCannotStart() {
+        reachesServedVersion("3.8.0");
+        assertThat(ClusterVersion.next("3.8.0", null, null)).isEqualTo("3.7.0");
     }
 
     @Test
