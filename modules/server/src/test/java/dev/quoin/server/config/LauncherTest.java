@@ -259,6 +259,15 @@ class LauncherTest {
                 .contains(dir + "/lib/native:/vendor ");
     }
 
+    @Test
+    void pluginThatIsNotChosenGetsItsLibrariesAndOptions() throws Exception {
+        write("lib/jvm.options", "");
+        write("lib/shipped-plugins", "rocksdb\nlmdb\n");
+        write("plugins/lmdb/native/lmdb.so", "");
+        write("plugins/lmdb/jvm.options", "-Dlmdb=true\n");
+        assertThat(javaOptions("JAVA_OPTS", "")).contains("=" + dir + "/plugins/lmdb/native ", "-Dlmdb=true");
+    }
+
     private String javaOptions(String variable, String value) throws Exception {
         return run(
                 "choose memory jars given-options plugin-files module-path java-options",
