@@ -9,7 +9,7 @@ is_current() (
   stamp=$1/target/built
   shift
   [ -e "$stamp" ] && [ -z "$(find pom.xml modules/*/pom.xml modules/*/src/main distribution/pom.xml \
-    distribution/src/assembly "$@" -newer "$stamp" 2>/dev/null | head -n 1)" ]
+    distribution/install distribution/src/assembly "$@" -newer "$stamp" 2>/dev/null | head -n 1)" ]
 )
 
 # build_if_stale MODULE: builds a test program and its dependencies, without tests.

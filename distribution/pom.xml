@@ -19,6 +19,8 @@
   <properties>
     <!-- The etcd version whose API and flags Quoin implements. The launcher prints it first. -->
     <etcd.version>3.7.5</etcd.version>
+    <!-- The files for all architectures, from which quoin assemble builds the installation and the packages. -->
+    <quoin.staged>${project.build.directory}/staged</quoin.staged>
   </properties>
 
   <dependencies>
@@ -296,6 +298,9 @@
                   <directory>${project.build.directory}/quoin-${project.version}</directory>
                 </fileset>
                 <fileset>
+                  <directory>${quoin.staged}</directory>
+                </fileset>
+                <fileset>
                   <!-- Remove trees of other versions, which tests and benchmarks would also find. -->
                   <directory>${project.build.directory}</directory>
                   <includes>
@@ -424,7 +429,7 @@
               <descriptors>
                 <descriptor>src/assembly/tree.xml</descriptor>
               </descriptors>
-              <finalName>quoin-${project.version}</finalName>
+              <finalName>staged</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
             </configuration>
@@ -446,7 +451,7 @@
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>${project.basedir}/src/assembly/TrimJars.java</argument>
-                <argument>${project.build.directory}/quoin-${project.version}</argument>
+                <argument>${quoin.staged}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -460,7 +465,23 @@
               <executable>sh</executable>
               <arguments>
                 <argument>${project.basedir}/src/assembly/record-commit</argument>
-                <argument>${project.build.directory}/quoin-${project.version}/lib/version.txt</argument>
+                <argument>${quoin.staged}/lib/version.txt</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>installation</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/install</argument>
+                <argument>${quoin.staged}</argument>
+                <argument>${project.build.directory}/quoin-${project.version}</argument>
+                <argument>${java.home}</argument>
               </arguments>
             </configuration>
           </execution>

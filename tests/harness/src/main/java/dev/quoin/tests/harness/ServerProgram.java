@@ -29,8 +29,9 @@ public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
     }
 
     /**
-     * Returns the server under test, by default the built distribution. Set {@code -Dquoin.tests.server} to
-     * {@code etcd} or to the path of an etcd executable to test etcd instead.
+     * Returns the server under test, by default the installation that the build has assembled. {@code -Dquoin.home}
+     * names another installation. Set {@code -Dquoin.tests.server} to {@code etcd} or to the path of an etcd executable
+     * to test etcd instead.
      *
      * @throws IllegalStateException if the server is not found
      */
@@ -62,6 +63,10 @@ public record ServerProgram(Kind kind, Path executable, boolean sharedLog) {
     }
 
     private static ServerProgram quoin() {
+        String home = System.getProperty("quoin.home");
+        if (home != null) {
+            return quoin(Path.of(home).normalize());
+        }
         Path target = checkout().resolve("distribution/target");
         return built(target)
                 .map(launcher -> new ServerProgram(Kind.QUOIN, launcher))

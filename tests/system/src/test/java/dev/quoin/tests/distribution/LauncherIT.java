@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,24 @@ class LauncherIT {
         try (RunningNode node = RunningNode.start(command)) {
             assertThat(Files.readString(Path.of("/proc/" + node.process().pid() + "/comm")))
                     .isEqualTo(launcher.getFileName() + "\n");
+        }
+    }
+
+    /** If the build cannot assemble the archive's files, it falls back to others, which hide faults of the archive. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void memberRunsOnTheRuntimeAndLibrariesOfTheArchive() throws Exception {
+        try (RunningNode node = RunningNode.start(tree.command("--data-dir=" + directory.resolve("data")))) {
+            assertThat(Path.of("/proc/" + node.process().pid() + "/exe").toRealPath())
+                    .startsWith(tree.home().resolve("runtime"));
+        }
+        for (Path jar : List.of(
+                tree.jar("plugins/rocksdb", "rocksdbjni"),
+                tree.jar("plugins/lmdb", "quoin-backend-lmdb"),
+                tree.jar("lib", "zstd-jni"))) {
+            try (ZipFile entries = new ZipFile(jar.toFile())) {
+                assertThat(entries.stream().map(ZipEntry::getName)).noneMatch(name -> name.endsWith(".so"));
+            }
         }
     }
 

@@ -24,6 +24,9 @@ record Tree(Path home) {
             Files.copy(script, home.resolve("bin").resolve(script.getFileName()));
         }
         Files.createSymbolicLink(home.resolve("lib"), built.resolve("lib"));
+        if (Files.exists(built.resolve("runtime"))) {
+            Files.createSymbolicLink(home.resolve("runtime"), built.resolve("runtime"));
+        }
         Files.createDirectory(home.resolve("plugins"));
         for (Path plugin : list(built.resolve("plugins"))) {
             Files.createSymbolicLink(home.resolve("plugins").resolve(plugin.getFileName()), plugin);

@@ -40,6 +40,9 @@ final class BadgeTree {
             }
         }
         Files.createSymbolicLink(home.resolve("lib"), built.resolve("lib"));
+        if (Files.exists(built.resolve("runtime"))) {
+            Files.createSymbolicLink(home.resolve("runtime"), built.resolve("runtime"));
+        }
         plugin(home.resolve("plugins/badge.jar"), built.resolve("lib"));
         return new ServerProgram(ServerProgram.Kind.QUOIN, home.resolve("bin/quoin"));
     }
