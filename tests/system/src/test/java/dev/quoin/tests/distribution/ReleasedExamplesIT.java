@@ -23,7 +23,7 @@ class ReleasedExamplesIT {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = "60597e31")
+    @ValueSource(strings = {"60597e31", "aee27cd3"})
     void loadAndServe(String commit) throws Exception {
         Tree release = release(commit);
         Outcome unpacked = Outcome.of(new ProcessBuilder(
@@ -50,7 +50,7 @@ class ReleasedExamplesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "60597e31")
+    @ValueSource(strings = {"60597e31", "aee27cd3"})
     void copiesOfReleasedBundledPluginsServe(String commit) throws Exception {
         Tree release = release(commit);
         for (String name : List.of("rocksdb", "raft", "grpc", "http", "tls", "v2", "console")) {
