@@ -3,6 +3,7 @@ package dev.quoin.server;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.cli.print.StandardOutput;
 import dev.quoin.server.config.DistributionDefaults;
 import dev.quoin.server.config.FlagTable;
 import dev.quoin.server.config.Help;
@@ -118,7 +119,7 @@ public final class Main {
     }
 
     private static PrintStream out() {
-        return new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+        return new PrintStream(new StandardOutput(asEtcd()), true, StandardCharsets.UTF_8);
     }
 
     private static void report(@Nullable String message) {

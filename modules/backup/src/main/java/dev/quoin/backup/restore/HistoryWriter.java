@@ -28,9 +28,5 @@ public final class HistoryWriter implements ChangeFeed.Sink {
 
     private void write(HistoryPart.Builder part) throws IOException {
         part.build().writeDelimitedTo(out);
-        // A replay must stop when its reader has gone.
-        if (out.checkError()) {
-            throw new IOException("cannot write to the standard output");
-        }
     }
 }

@@ -40,6 +40,16 @@ public final class CommandLine {
         }
     }
 
+    /** Returns the help group of the top-level command that a command line selects, or an empty string. */
+    public static String group(Command root, List<String> words) {
+        Command selected = Finder.find(root, words).command();
+        return root.children().stream()
+                .filter(top -> top == selected || top.children().contains(selected))
+                .map(Command::group)
+                .findFirst()
+                .orElse("");
+    }
+
     private int run(Arguments arguments) {
         Action action = arguments.command().action();
         if (action == null || arguments.flags().on("help")) {

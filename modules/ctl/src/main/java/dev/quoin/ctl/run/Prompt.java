@@ -18,8 +18,10 @@ public final class Prompt {
         Console console = System.console();
         if (console != null && console.isTerminal()) {
             System.out.flush();
-            char[] typed = console.readPassword("%s", Raw.text(prompt));
-            return typed == null ? "" : Raw.ofText(new String(typed));
+            return Signals.withShutdownHooks(() -> {
+                char[] typed = console.readPassword("%s", Raw.text(prompt));
+                return typed == null ? "" : Raw.ofText(new String(typed));
+            });
         }
         System.out.print(prompt);
         StringBuilder line = new StringBuilder();

@@ -207,8 +207,5 @@ final class BackupCommand {
             input.restore(plan, scratch.backend(), ScratchStore.FOUNDERS, scratch.path())
                     .writeKeys(prefix, plan.timeline().clusterId(), input.with().out());
         }
-        if (input.with().out().checkError()) {
-            throw new IOException("cannot write to the standard output");
-        }
     }
 }

@@ -43,7 +43,7 @@ final class LogDump {
      *
      * @param logDir the log directory, or empty for the default
      * @param decode whether to print entries as text instead of bytes
-     * @throws ConfigException if there is no log or the output is closed
+     * @throws ConfigException if there is no log
      * @throws ClusterException if the log is corrupt, after all preceding entries have been printed
      */
     void run(Path dataDir, String logDir, boolean decode) {

@@ -1,13 +1,9 @@
 package dev.quoin.server.utl;
 
-import dev.quoin.api.config.ConfigException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Writes lines in large chunks and stops at the first failed write, so that a reader such as {@code head} does not wait
- * for gigabytes of unwanted output.
- */
+/** Writes lines in large chunks, because standard output is not buffered. */
 final class OutputLines implements AutoCloseable {
     private static final int PIECE = 1 << 16;
 
@@ -22,7 +18,6 @@ final class OutputLines implements AutoCloseable {
      * Ends the previous line and starts a new one.
      *
      * @return the buffer for the line's text
-     * @throws ConfigException if the output is closed or full
      */
     StringBuilder line() {
         endLine();
@@ -42,9 +37,6 @@ final class OutputLines implements AutoCloseable {
         byte[] bytes = chunk.toString().getBytes(StandardCharsets.UTF_8);
         chunk.setLength(0);
         out.write(bytes, 0, bytes.length);
-        if (out.checkError()) {
-            throw new ConfigException("cannot write to standard output");
-        }
     }
 
     /** Flushes the remaining output. */
