@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.SnapshotResponse;
 import dev.quoin.protocol.rpc.StatusResponse;
@@ -19,19 +20,20 @@ class SnapshotSourceTest {
     @TempDir
     private Path directory;
 
+    /** Revision 0 stands for a member whose own state is older than its response to a linearizable read. */
     @ParameterizedTest
     @CsvSource({
         "1, 1, 1, 11, 2, Snapshot saved",
         "1, 1, 1, 9, 1, Snapshot saved",
         "1, 0, 1, 11, 1, Snapshot saved",
-        "0, 0, 1, 11, 0, has no leader",
+        "0, 0, 1, 11, 0, is at revision 0 of 1; to accept that",
         "1, 1, 2, 11, 0, different clusters"
     })
-    void usesTheNewestMemberThatHasALeader(
-            int firstLeader, int secondLeader, int secondCluster, int secondApplied, int source, String text)
+    void usesTheNewestMemberThatHasAllWrites(
+            int firstRevision, int secondRevision, int secondCluster, int secondApplied, int source, String text)
             throws IOException {
-        try (RecordingMember first = member(1, firstLeader, 1, 10, "");
-                RecordingMember second = member(2, secondLeader, secondCluster, secondApplied, "")) {
+        try (RecordingMember first = member(1, firstRevision, 1, 10, "");
+                RecordingMember second = member(2, secondRevision, secondCluster, secondApplied, "")) {
             assertSource(first, second, source, text);
         }
     }
@@ -52,11 +54,28 @@ class SnapshotSourceTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "memberID:1 alarm:NOSPACE, '', true, Snapshot saved",
+        "memberID:2 alarm:CORRUPT, '', true, Snapshot saved",
+        "memberID:1 alarm:CORRUPT, '', false, add --allow-incomplete",
+        "memberID:1 alarm:CORRUPT, --allow-incomplete, true, Snapshot saved"
+    })
+    void checksASingleEndpointToo(String error, String flag, boolean passes, String text) throws IOException {
+        try (RecordingMember only = member(1, 1, 1, 10, error)) {
+            String line = "snapshot save " + directory.resolve("snapshot.db") + " --endpoints=" + only.endpoint();
+            CommandAssertions.assertResult(line + " " + flag, passes, text);
+        }
+    }
+
     private void assertSource(RecordingMember first, RecordingMember second, int source, String text) {
         Path file = directory.resolve("snapshot.db");
         String endpoints = first.endpoint() + "," + second.endpoint();
 
-        CommandAssertions.assertResult("snapshot save " + file + " --endpoints=" + endpoints, source > 0, text);
+        CommandAssertions.assertResult(
+                "snapshot save " + file + " --endpoints=" + endpoints + (source > 0 ? "" : " --command-timeout=3s"),
+                source > 0,
+                text);
 
         if (source > 0) {
             assertThat(file).hasSize(snapshotSize(source));
@@ -69,7 +88,7 @@ class SnapshotSourceTest {
         return 512 * member + 32;
     }
 
-    private static RecordingMember member(int number, int leader, int cluster, int applied, String error)
+    private static RecordingMember member(int number, int revision, int cluster, int applied, String error)
             throws IOException {
         RecordingMember member = new RecordingMember();
         member.answer(
@@ -77,10 +96,16 @@ class SnapshotSourceTest {
                 StatusResponse.newBuilder()
                         .setHeader(ResponseHeader.newBuilder()
                                 .setClusterId(cluster)
+                                .setRevision(revision)
                                 .setMemberId(number))
                         .addAllErrors(error.isEmpty() ? List.of() : List.of(error))
-                        .setLeader(leader)
+                        .setLeader(1)
                         .setRaftAppliedIndex(applied)
+                        .build());
+        member.answer(
+                EtcdMethods.KV_RANGE,
+                RangeResponse.newBuilder()
+                        .setHeader(ResponseHeader.newBuilder().setRevision(1))
                         .build());
         member.answer(
                 EtcdMethods.MAINTENANCE_SNAPSHOT,

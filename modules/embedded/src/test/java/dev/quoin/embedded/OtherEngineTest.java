@@ -1,5 +1,6 @@
 package dev.quoin.embedded;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -33,7 +34,9 @@ class OtherEngineTest {
         write("raft", "1");
         assertThat(migrate("raft", "shared", "shared-log")).contains("its log begins with the state at entry ");
         write("shared", "2", ON_LOG);
-        migrate("shared", "back", "raft");
+        assertThatThrownBy(() -> migrate("shared", "back", "raft"))
+                .hasMessageContainingAll("the shared log is not read", "--allow-incomplete");
+        migrate("shared", "back", "raft", "--allow-incomplete");
         write("back", "3");
     }
 
@@ -45,6 +48,20 @@ class OtherEngineTest {
                 .hasMessageContaining("give the same --wal-dir");
         assertThat(migrate("raft", "shared", "shared-log", walDir)).contains("without --wal-dir");
         write("shared", "2", "--consensus=shared-log", "--log=memory-log", "--memory-log-name=separate");
+    }
+
+    @Test
+    void engineMigrationRefusesADamagedLog() throws Exception {
+        write("raft", "1");
+        write("raft", "2");
+        try (Stream<Path> files = Files.list(folder.resolve("raft/member/wal"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String content = Files.readString(file, ISO_8859_1);
+                Files.writeString(file, content.replaceFirst("\n\1k\22\0011", "\n\1k\22\0019"), ISO_8859_1);
+            }
+        }
+        assertThatThrownBy(() -> migrate("raft", "shared", "shared-log")).hasMessageContaining("--allow-incomplete");
+        assertThat(folder.resolve("shared")).doesNotExist();
     }
 
     /** A running member holds the same lock as a running migration. */

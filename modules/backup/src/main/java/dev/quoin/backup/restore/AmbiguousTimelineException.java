@@ -20,8 +20,9 @@ public final class AmbiguousTimelineException extends IOException {
      * Returns a message that repeats a shell command for each choice.
      *
      * @param command the text that precedes {@code timeline=NAME}
+     * @param rest the text that follows it
      */
-    public String messageFor(String command) {
-        return problem + "; run one of these commands:" + Histories.describe(command, choices);
+    public String messageFor(String command, String rest) {
+        return problem + "; run one of these commands:" + Histories.describe(command, rest, choices);
     }
 }

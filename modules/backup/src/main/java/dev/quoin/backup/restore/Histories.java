@@ -193,12 +193,12 @@ public final class Histories {
 
     /** Returns one line for each timeline, which starts with the flag that selects it. */
     public static String describe(List<TimelineRange> ranges) {
-        return describe("--", ranges);
+        return describe("--", "", ranges);
     }
 
-    static String describe(String prefix, List<TimelineRange> ranges) {
+    static String describe(String prefix, String suffix, List<TimelineRange> ranges) {
         return ranges.stream()
-                .map(range -> "\n  " + prefix + "timeline=" + range.timeline().name() + "  # "
+                .map(range -> "\n  " + prefix + "timeline=" + range.timeline().name() + suffix + "  # "
                         + range.historyName() + ", "
                         + (range.bases().isEmpty() ? "no base" : range.start() + " to " + range.end())
                         + (range.problem() == null ? "" : "; " + range.problem()))

@@ -48,7 +48,7 @@ public final class GoQuote {
         }
     }
 
-    private static boolean isPrintable(int rune) {
+    static boolean isPrintable(int rune) {
         return switch (Character.getType(rune)) {
             case Character.CONTROL,
                     Character.FORMAT,

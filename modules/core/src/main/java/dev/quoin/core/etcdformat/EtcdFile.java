@@ -2,6 +2,7 @@ package dev.quoin.core.etcdformat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.TextFormat;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.storage.BulkLoad;
 import dev.quoin.core.wire.WireException;
@@ -233,7 +234,7 @@ public final class EtcdFile implements Closeable {
         return new String(name, UTF_8);
     }
 
-    /** Formats a row key for a message. Revisions and lease IDs use etcd's notation; names are unchanged. */
+    /** Formats a row key for a message. Revisions and lease IDs use etcd's notation; names are escaped. */
     private static String shown(byte[] bucket, ByteBuffer key) {
         byte[] bytes = new byte[key.remaining()];
         key.get(key.position(), bytes);
@@ -242,7 +243,7 @@ public final class EtcdFile implements Closeable {
         }
         return bucket == EtcdBuckets.KEY || bucket == EtcdBuckets.LEASE || bucket == EtcdBuckets.ALARM
                 ? HexFormat.of().formatHex(bytes)
-                : text(bytes);
+                : TextFormat.escapeBytes(bytes);
     }
 
     @Override

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides which etcd versions a snapshot or a data directory may come from. The cluster version that is stored for
- * such data must be one that Quoin serves, or else no member could join, and etcd 3.7 could not take the data back.
+ * Decides which etcd versions a snapshot or a data directory may come from. The cluster version that is stored for such
+ * data must be one that Quoin serves, or else no member could join, and etcd 3.7 could not take the data back.
  */
 final class SourceVersion {
     private SourceVersion() {}

@@ -47,6 +47,9 @@ import java.util.function.Consumer;
  * the check costs a few memory reads.
  */
 public final class CallAdmission {
+    /** The request header with which a backup job asks a learner for a linearizable read before a snapshot. */
+    private static final String READ_BARRIER = "quoin-read-barrier";
+
     private static final String TOKEN = "token";
 
     private final ConsensusNode consensus;
@@ -111,7 +114,8 @@ public final class CallAdmission {
      */
     private void admit(EtcdMethods method, MethodRules rules, Call call, ByteBuffer request, UnaryHandler local) {
         if (role.isRestricted(consensus.status())
-                && (!rules.has(Trait.ON_LEARNER) || kind(method, request).needsCluster())) {
+                && (!rules.has(Trait.ON_LEARNER)
+                        || kind(method, request).needsCluster() && call.header(READ_BARRIER) == null)) {
             throw new RequestException(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
         }
         if (health.isHealthy() && !relay.hasShownNewerState()) {

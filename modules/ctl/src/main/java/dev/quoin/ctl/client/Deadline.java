@@ -46,7 +46,8 @@ public final class Deadline {
         return bounded ? end.get() - clock.getAsLong() : Long.MAX_VALUE;
     }
 
-    boolean isExpired() {
+    /** Returns true after the deadline. */
+    public boolean isExpired() {
         return nanosLeft() <= 0;
     }
 }

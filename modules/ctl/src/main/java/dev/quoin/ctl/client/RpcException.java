@@ -103,6 +103,11 @@ public final class RpcException extends Exception {
         return code == Status.Code.UNAVAILABLE;
     }
 
+    /** Returns true if the cause can pass by itself, as an election, a restart or an overload does. */
+    public boolean isTemporary() {
+        return isUnavailable() || isTimeout() && !isAfterTlsFailure() || is(EtcdError.REQUEST_TOO_MANY_REQUESTS);
+    }
+
     /** Returns true if the status code is {@code NOT_FOUND}. */
     public boolean isNotFound() {
         return code == Status.Code.NOT_FOUND;

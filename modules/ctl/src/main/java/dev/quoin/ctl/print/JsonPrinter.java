@@ -2,6 +2,7 @@ package dev.quoin.ctl.print;
 
 import com.google.protobuf.Message;
 import dev.quoin.api.internal.Json;
+import dev.quoin.cli.text.PrintableJson;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.protocol.mvcc.Event;
 import dev.quoin.protocol.rpc.*;
@@ -27,6 +28,12 @@ final class JsonPrinter extends Printer {
 
     private void print(Json json) {
         out.println(Raw.ofText(json.toString()));
+    }
+
+    @Override
+    public void message(Message message) {
+        out.println(Raw.ofText(
+                PrintableJson.of(new Json().add(GoJson.message(message)).toString())));
     }
 
     @Override

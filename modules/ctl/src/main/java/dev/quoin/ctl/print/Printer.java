@@ -152,11 +152,11 @@ public abstract class Printer {
     }
 
     public void quotas(QuotaListResponse response) {
-        other(response);
+        message(response);
     }
 
     public void usage(UsageResponse response) {
-        other(response);
+        message(response);
     }
 
     /** Returns true for the formats that programs should not parse. */
@@ -174,7 +174,7 @@ public abstract class Printer {
         if (isForPeople()) {
             out.println(text);
         } else {
-            other(response);
+            message(response);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.cli.text.GoQuote;
+import dev.quoin.cli.text.Raw;
 import dev.quoin.core.etcdformat.EtcdDirectory;
 import dev.quoin.etcd.files.wal.V2Keys;
 import java.io.IOException;
@@ -23,9 +25,10 @@ public final class EtcdSource {
         try {
             if (v2Advice != null) {
                 V2Keys.findAny(wal, dataDir.resolve("member").resolve("snap")).ifPresent(key -> {
-                    throw new ConfigException(dataDir + " has keys of the v2 API, such as \"" + key
-                            + "\", which cannot be imported: copy them to the v3 API if you need them, then "
-                            + v2Advice);
+                    throw new ConfigException(
+                            dataDir + " has keys of the v2 API, such as " + Raw.text(GoQuote.quote(Raw.ofText(key)))
+                                    + ", which cannot be imported: copy them to the v3 API if you need them, then "
+                                    + v2Advice);
                 });
             }
             return etcd;

@@ -12,6 +12,7 @@ import dev.quoin.backup.Timeline;
 import dev.quoin.backup.restore.AmbiguousTimelineException;
 import dev.quoin.backup.restore.ChangeFeed;
 import dev.quoin.backup.restore.Histories;
+import dev.quoin.backup.restore.LaterWrites;
 import dev.quoin.backup.restore.Replay;
 import dev.quoin.backup.restore.RestorePlan;
 import dev.quoin.backup.restore.RestoredStore;
@@ -68,8 +69,10 @@ final class BackupInput {
     private static final String CONFIG_FILE = "config-file";
     private static final String TIMELINE = "timeline";
 
-    /** The variable in which quoinctl passes its own command line. */
+    /** The variables in which quoinctl passes its own command line: up to the end of its flags, and the rest. */
     private static final String REVERT_COMMAND = "QUOINUTL_REVERT_COMMAND";
+
+    private static final String REVERT_ARGUMENTS = "QUOINUTL_REVERT_ARGUMENTS";
 
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
@@ -223,7 +226,8 @@ final class BackupInput {
     private IOException withCommands(AmbiguousTimelineException refusal) {
         String revert = System.getenv(REVERT_COMMAND);
         String command = revert == null ? ShellCommand.of(given.read()) + " --" : revert + " --backup-flag=";
-        return new IOException(refusal.messageFor(command), refusal);
+        String rest = System.getenv().getOrDefault(REVERT_ARGUMENTS, ShellCommand.afterFlags(given.read()));
+        return new IOException(refusal.messageFor(command, rest), refusal);
     }
 
     /** Chooses among timelines. */
@@ -248,6 +252,9 @@ final class BackupInput {
     private RestorePlan plan(Target target, List<TimelineRange> ranges) throws IOException {
         RestorePlan plan = RestorePlan.of(ranges, target);
         plan.warnings().forEach(warning -> with.messages().println("Warning: " + warning));
+        if (target.kind() == Target.Kind.LATEST) {
+            LaterWrites.find(ranges, plan).ifPresent(new MissingWrites(with, given)::report);
+        }
         long future = host.clock().wallMillis() + CLOCK_TOLERANCE.toMillis();
         if (target.kind() == Target.Kind.TIME
                 && ranges.stream().anyMatch(range -> range.end().time() > future)) {

@@ -9,6 +9,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.command.Salvage;
 import dev.quoin.cli.print.FreeSpace;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.etcdformat.EtcdExport;
@@ -54,7 +55,7 @@ final class ExportCommand {
                         Flag.string(
                                 "etcd-version", "3.6", "the oldest etcd version that must be able to read the result"))
                 .flags(MemberFlags.encryption())
-                .flags(Plaintext.FLAG)
+                .flags(Plaintext.FLAG, Salvage.FLAG)
                 .flags(BackendSettings.CONFIG_FILE)
                 .flags(BackendSettings.flags(with.plugins()))
                 .does(arguments -> new ExportCommand(with, new ToolArguments(arguments).upTo(0)).run());
@@ -89,6 +90,9 @@ final class ExportCommand {
         ConsensusProvider consensus =
                 with.plugins().choose(Kind.CONSENSUS, ConsensusProvider.class, member.consensus());
         boolean elsewhere = consensus.capabilities().contains(ConsensusCapability.LOG_ELSEWHERE);
+        if (elsewhere) {
+            new MissingWrites(with, given).report(MissingWrites.SHARED_LOG);
+        }
         @Nullable Path walDir = given.path("wal-dir");
         Path log = walDir == null ? DataDirectory.logAt(dataDir) : walDir;
         if (walDir == null && !elsewhere && !DataDirectory.isInUse(dataDir, log)) {
@@ -120,11 +124,7 @@ final class ExportCommand {
                                     + " bytes, which exceeds etcd's default quota: start etcd with a larger --quota-backend-bytes, or it refuses writes");
         }
         if (elsewhere) {
-            with.messages()
-                    .println(
-                            "the shared log is not exported, so writes that a killed member had not synced are missing:"
-                                    + " export the member that was last stopped gracefully. Start etcd on it with"
-                                    + " --force-new-cluster, then add the other members again");
+            with.messages().println("start etcd with --force-new-cluster, then add the other members again");
         }
     }
 

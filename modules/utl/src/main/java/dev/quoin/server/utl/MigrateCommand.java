@@ -3,6 +3,7 @@ package dev.quoin.server.utl;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.command.Salvage;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.tool.ToolArguments;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ final class MigrateCommand {
                                         + " state"),
                         Flag.string("data-dir", "", "accepted with --target-version, as in etcdutl; has no effect"),
                         Flag.string("target-version", "", "the etcd version to migrate --data-dir to; has no effect"))
+                .flags(Salvage.FLAG)
                 .flags(MemberFlags.encryption())
                 .flags(BackendSettings.CONFIG_FILE)
                 .flags(BackendSettings.flags(with.plugins()))
@@ -54,7 +56,11 @@ final class MigrateCommand {
             given.require("to-backend");
         }
         with.plugins().complete();
-        new Migration(with, new BackendSettings(with, given), MemberFlags.sealing(given))
+        new Migration(
+                        with,
+                        new BackendSettings(with, given),
+                        MemberFlags.sealing(given),
+                        new MissingWrites(with, given))
                 .run(source, given.path("wal-dir"), target, given.text("to-backend"), consensus);
     }
 

@@ -36,8 +36,10 @@ final class Migration {
     private final Sealing sealing;
     private final PrintStream out;
     private final PrintStream messages;
+    private final MissingWrites missing;
 
-    Migration(ToolContext with, BackendSettings settings, Sealing sealing) {
+    Migration(ToolContext with, BackendSettings settings, Sealing sealing, MissingWrites missing) {
+        this.missing = missing;
         this.plugins = with.plugins();
         this.settings = settings;
         this.sealing = sealing;
@@ -72,6 +74,9 @@ final class Migration {
                 if (walDir != null || !keepsLog) {
                     requireLog(from, log, member.consensus());
                 }
+                if (!keepsLog && !hasLocalLog(member.consensus())) {
+                    missing.report(MissingWrites.SHARED_LOG);
+                }
                 StoreOpener oldStore = opener(member.backend(), member.identity());
                 StoreOpener newStore = opener(backend, member.identity());
                 long rows = copyStore(source, oldStore, copy, newStore);
@@ -80,14 +85,9 @@ final class Migration {
                     report = "copied %d rows and %d files of the log from %s (%s) to %s (%s)"
                             .formatted(rows, files, from, member.backend(), to, backend);
                 } else {
-                    long index = new NewLog(plugins, sealing).begin(log, copy, member, newStore, consensus);
+                    long index = new NewLog(plugins, sealing, missing).begin(log, copy, member, newStore, consensus);
                     report = "copied %d rows from %s (%s, %s) to %s (%s, %s); its log begins with the state at entry %d"
                             .formatted(rows, from, member.backend(), member.consensus(), to, backend, consensus, index);
-                }
-                if (!keepsLog && !hasLocalLog(member.consensus())) {
-                    messages.println(
-                            "warning: the shared log is not read, so writes after this member's state are missing:"
-                                    + " convert the member that was last stopped gracefully, which has the highest entry");
                 }
                 copy.guardAgainstEtcd(copy.log());
                 copy.record(new MemberFile(member.identity(), backend, consensus, member.directoryId()));

@@ -9,6 +9,7 @@ import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
+import dev.quoin.backup.restore.LogTail;
 import dev.quoin.core.etcdformat.Restored;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
@@ -25,8 +26,10 @@ import java.nio.file.Path;
 final class NewLog {
     private final PluginCatalog plugins;
     private final Disk disk;
+    private final MissingWrites missing;
 
-    NewLog(PluginCatalog plugins, Sealing sealing) {
+    NewLog(PluginCatalog plugins, Sealing sealing, MissingWrites missing) {
+        this.missing = missing;
         this.plugins = plugins;
         this.disk = new FileDisk(true, sealing);
     }
@@ -56,6 +59,10 @@ final class NewLog {
         }
         try (LogReader entries = former.openLog(disk, log)) {
             entries.forEach(entry -> requireApplied(entry, index));
+            entries.damage().ifPresent(damage -> missing.report(String.valueOf(damage.getMessage())));
+            if (new LogTail(entries, index).hasGap()) {
+                missing.report("the log does not continue the store");
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backup.restore.LogTail;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.command.Salvage;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.snapshot.StoreCopy;
 import dev.quoin.server.data.DataDirectory;
@@ -25,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stopped member's state, including the writes that are only in its log. Those are replayed into a temporary copy, so
- * that the data directory stays unchanged. If the log cannot be read, the store alone is still worth saving.
+ * that the data directory stays unchanged.
  */
 final class ReplayedStore implements AutoCloseable {
     private final ToolContext with;
     private final ToolArguments given;
+    private final MissingWrites missing;
     private StorageBackend state;
     private boolean isReplaying;
     private @Nullable ScratchStore scratch;
@@ -38,6 +40,7 @@ final class ReplayedStore implements AutoCloseable {
             throws IOException {
         this.with = with;
         this.given = given;
+        this.missing = new MissingWrites(with, given);
         this.state = store;
         try {
             replay(member, output);
@@ -47,14 +50,15 @@ final class ReplayedStore implements AutoCloseable {
                 throw new IOException(
                         "cannot replay the log into a temporary store; see --scratch-dir: " + e.getMessage(), e);
             }
-            warn(String.valueOf(e.getMessage()));
+            missing.report(String.valueOf(e.getMessage()));
         }
     }
 
     static Flag[] flags() {
         return new Flag[] {
             Flag.string("wal-dir", "", "directory of the write-ahead log, if not in the data directory"),
-            Flag.string("scratch-dir", "", "directory for the temporary store, if not that of the snapshot")
+            Flag.string("scratch-dir", "", "directory for the temporary store, if not that of the snapshot"),
+            Salvage.FLAG
         };
     }
 
@@ -65,8 +69,7 @@ final class ReplayedStore implements AutoCloseable {
     private void replay(MemberFile member, Path output) throws IOException {
         ConsensusProvider engine = with.plugins().choose(Kind.CONSENSUS, ConsensusProvider.class, member.consensus());
         if (!engine.capabilities().contains(ConsensusCapability.LOG_VIEW)) {
-            throw new IOException("the log of " + member.consensus()
-                    + " cannot be read here: save the member that was last stopped gracefully");
+            throw new IOException(MissingWrites.SHARED_LOG);
         }
         Path dataDir = given.required("data-dir");
         Path path = Objects.requireNonNullElse(given.path("wal-dir"), DataDirectory.logAt(dataDir));
@@ -76,10 +79,17 @@ final class ReplayedStore implements AutoCloseable {
         }
         Sealing sealing = MemberFlags.sealing(given);
         try (LogReader log = engine.openLog(new FileDisk(true, sealing), path)) {
-            log.damage().ifPresent(damage -> warn(String.valueOf(damage.getMessage())));
             LogTail tail = new LogTail(log, state.appliedIndex());
-            if (tail.hasGap()) {
-                warn("the log does not continue the store: save another member");
+            String doubt = log.damage()
+                    .map(Throwable::getMessage)
+                    .orElse(tail.hasGap() ? "the log does not continue the store" : null);
+            if (doubt != null) {
+                String reason = doubt + "; save another member if you can";
+                if (!missing.isAllowed()) {
+                    throw new IOException(reason);
+                }
+                // The entries before the damage are still worth replaying.
+                missing.report(reason);
             }
             if (tail.commands() > 0) {
                 with.messages()
@@ -96,10 +106,6 @@ final class ReplayedStore implements AutoCloseable {
                 state = copy.backend();
             }
         }
-    }
-
-    private void warn(String reason) {
-        with.messages().println("warning: the snapshot may lack the newest writes: " + reason);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.quoin.server.utl;
 
 import dev.quoin.backup.restore.Target;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.command.Salvage;
 import dev.quoin.cli.text.GoDuration;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.tool.ToolArguments;
@@ -37,7 +38,8 @@ final class TargetFlags {
                     TIME, "", "a time in RFC 3339, or a duration such as \"10m ago\"; the default is the latest point"),
             Flag.number(REVISION, 0, "the revision to restore"),
             Flag.number(INDEX, 0, "the log index to restore, which identifies a point exactly"),
-            HASH_CHECK
+            HASH_CHECK,
+            Salvage.FLAG
         };
     }
 

@@ -4,9 +4,9 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.command.Salvage;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
-import dev.quoin.ctl.client.ClientConfig;
 import dev.quoin.ctl.client.Deadline;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.run.Groups;
@@ -23,9 +23,11 @@ public final class SnapshotCommand {
         return new Command("snapshot", "<subcommand>", "Takes snapshots of a member")
                 .in(Groups.CLUSTER)
                 .with(new Command("save", "<filename>", "Writes a snapshot of a member to a file")
-                        .describe("Writes a snapshot of a member to a file. There is no timeout "
+                        .describe("Writes a snapshot of a member to a file. Fails unless the member confirms within "
+                                + "30 s that it has all acknowledged writes. The download has no timeout "
                                 + "unless --command-timeout is given. The data goes to a "
                                 + "temporary file, which is renamed when it is complete.")
+                        .flags(Salvage.FLAG)
                         .flags(Flag.string(
                                 "encrypt-with",
                                 "",
@@ -36,17 +38,15 @@ public final class SnapshotCommand {
 
     private static void save(Run run) {
         run.arguments().expect(1, 1, "snapshot save expects one argument <filename>");
-        boolean hasChoice = run.config().endpoints().size() != 1;
-        if (hasChoice && run.isEtcdctl()) {
+        if (run.isEtcdctl() && run.config().endpoints().size() != 1) {
             throw ExitException.of(
                     ExitCode.INTERRUPTED,
                     "snapshot must be requested to one selected node, not multiple ["
                             + String.join(" ", run.config().endpoints()) + "]");
         }
-        ClientConfig source = hasChoice ? SnapshotSource.choose(run) : run.config();
-        Deadline limit = run.flags().isGiven("command-timeout") ? run.limit() : Deadline.none();
         String path = run.arguments().word(0);
-        try (Client client = run.open(source)) {
+        try (Client client = run.isEtcdctl() ? run.open() : SnapshotSource.open(run)) {
+            Deadline limit = run.flags().isGiven("command-timeout") ? run.limit() : Deadline.none();
             String version = SnapshotFile.save(
                     client, NativeText.of(path), NativeText.of(run.flags().text("encrypt-with")), limit);
             run.out().println("Snapshot saved at " + path);

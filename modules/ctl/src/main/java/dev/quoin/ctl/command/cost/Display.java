@@ -5,10 +5,10 @@ import dev.quoin.api.internal.Json;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.text.GoQuote;
+import dev.quoin.cli.text.PrintableJson;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Bytes;
-import java.util.HexFormat;
 import java.util.Locale;
 
 /** Formats names and numbers as Unicode text. Clients choose names and keys, so none may reach a terminal unescaped. */
@@ -39,28 +39,9 @@ public final class Display {
         return Raw.text(quoted.substring(1, quoted.length() - 1));
     }
 
-    /** Returns JSON in which all control and format characters are escapes, which a parser reads as the original. */
+    /** Returns JSON without unprintable characters. */
     public static String json(Object value) {
-        StringBuilder json = new StringBuilder();
-        String plain = Json.of(value);
-        for (int i = 0; i < plain.length(); i++) {
-            char c = plain.charAt(i);
-            if (Character.isISOControl(c) || Character.getType(c) == Character.FORMAT) {
-                json.append("\\u").append(HexFormat.of().toHexDigits(c));
-            } else {
-                json.append(c);
-            }
-        }
-        return json.toString();
-    }
-
-    /** Quotes a name or key for a shell. */
-    public static String shellWord(ByteString word) {
-        String text = text(word);
-        if (text.matches("[\\w/.:@=+-]+")) {
-            return text;
-        }
-        return text.contains("\\") || text.contains("'") ? "$'" + text.replace("'", "\\'") + "'" : "'" + text + "'";
+        return PrintableJson.of(Json.of(value));
     }
 
     /** Formats a rate or a count. Only a value below 100 that is not whole gets a decimal place. */

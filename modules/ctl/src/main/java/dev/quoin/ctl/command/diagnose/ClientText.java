@@ -3,7 +3,9 @@ package dev.quoin.ctl.command.diagnose;
 import static dev.quoin.ctl.command.cost.Display.number;
 
 import com.google.protobuf.ByteString;
+import dev.quoin.cli.command.ShellCommand;
 import dev.quoin.cli.text.HumanBytes;
+import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.command.cost.Display;
 import dev.quoin.ctl.command.cost.Times;
 import dev.quoin.ctl.text.Bytes;
@@ -187,15 +189,24 @@ final class ClientText {
         boolean hasEnded = minutes.getLast().slice().startMillis() < timeline.presentMillis();
         return switch (load) {
             case DELETION ->
-                "quoinctl revert " + Display.shellWord(prefix) + " --to-revision=" + (deleteRevision(minutes) - 1)
-                        + " --only-deleted --dry-run";
-            case GROWTH -> "quoinctl du " + Display.shellWord(prefix);
+                onPrefix("revert", " --to-revision=" + (deleteRevision(minutes) - 1) + " --only-deleted --dry-run");
+            case GROWTH -> onPrefix("du", "");
             case LISTS -> limit(hasEnded, "--reads-per-second=" + reducedRate());
             case WRITES -> limit(hasEnded, "--writes-per-second=" + reducedRate());
             case WATCHES -> limit(hasEnded, "--watches=" + (long) load.floor);
             case LEASES -> limit(hasEnded, "--leases=" + (long) load.floor);
             case CALLS, LOGINS, ERRORS, EVENTS -> top();
         };
+    }
+
+    /** Returns a command for the prefix. The prefix comes first if it can, so that the operator can append flags. */
+    private String onPrefix(String command, String flags) {
+        String raw = Bytes.raw(prefix);
+        if (!ShellCommand.isExpressible(raw)) {
+            return top();
+        }
+        String word = ShellCommand.word(raw);
+        return "quoinctl " + command + (raw.startsWith("-") ? flags + " -- " + word : " " + word + flags);
     }
 
     /** Returns 10% of the client's rate. */
@@ -207,6 +218,7 @@ final class ClientText {
         // A limit on a user would also hit that user's other clients, and root must stay usable.
         boolean isOwnUser = !user.isEmpty()
                 && !user.equals("root")
+                && ShellCommand.isExpressible(user)
                 && (address.isEmpty() || hasOneValue(CostRow::getUser, user, CostRow::getClient));
         boolean isOwnAddress = !address.isEmpty() && hasOneValue(CostRow::getClient, address, CostRow::getUser);
         if (hasEnded || (!isOwnUser && !isOwnAddress)) {
@@ -228,7 +240,7 @@ final class ClientText {
     }
 
     private static String shellWord(String name) {
-        return Display.shellWord(ByteString.copyFromUtf8(name));
+        return ShellCommand.word(Raw.ofText(name));
     }
 
     private String top() {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.quoin.api.internal.Json;
 import dev.quoin.api.support.PrivateFiles;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.command.cost.CostReader;
@@ -45,7 +44,7 @@ final class SupportFile {
         List<Map<String, Object>> pages = CostReader.ofEach(members, member -> pages(run, member));
         try (Writer out = Channels.newWriter(
                 PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), UTF_8)) {
-            out.write("{\"report\":" + Json.of(diagnosis.lines()) + ",\n\"diagnosis\":"
+            out.write("{\"report\":" + Display.json(diagnosis.lines()) + ",\n\"diagnosis\":"
                     + Display.json(diagnosis.fields()));
             out.write(",\n\"members\":[");
             for (int i = 0; i < members.size(); i++) {
@@ -53,7 +52,7 @@ final class SupportFile {
                 statuses.get(i).ifPresent(status -> member.put("status", fields(status)));
                 member.putAll(pages.get(i));
                 member.put("minutes", value(costs.get(i).minutes()));
-                out.write((i == 0 ? "\n" : ",\n") + Json.of(member));
+                out.write((i == 0 ? "\n" : ",\n") + Display.json(member));
             }
             out.write("\n]}\n");
         }

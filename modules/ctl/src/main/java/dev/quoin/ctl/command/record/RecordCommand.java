@@ -8,6 +8,8 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.command.Salvage;
+import dev.quoin.cli.text.PrintableJson;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.ClientConfig;
@@ -59,7 +61,8 @@ public final class RecordCommand {
                         Flag.bool("without-values", "record the size of each value instead of the value"),
                         Flag.number("after", 0, "skip requests that the state at this revision already includes"),
                         Flag.number("requests", 0, "stop after this many requests (0 for no limit)"),
-                        Flag.duration("for", "0s", "stop after this duration (0 for no limit)"))
+                        Flag.duration("for", "0s", "stop after this duration (0 for no limit)"),
+                        Salvage.FLAG)
                 .does(arguments -> new RecordCommand(new Run(arguments)).record());
     }
 
@@ -101,6 +104,13 @@ public final class RecordCommand {
     }
 
     private void begin(long from) {
+        if (after > 0 && after < from) {
+            String reason = "the member is already at revision " + from + ", and --after is " + after;
+            if (!Salvage.isAllowed(run.arguments())) {
+                throw ExitException.of(ExitCode.ERROR, Salvage.refusal(reason));
+            }
+            run.err().println(Salvage.warning(reason));
+        }
         begin = Math.max(from, after);
         revision = begin;
         JsonObject line = new JsonObject();
@@ -108,11 +118,6 @@ public final class RecordCommand {
         line.addProperty("time", Instant.now().toString());
         line.addProperty("values", withValues);
         print("begin", line);
-        if (after > 0 && after < from) {
-            run.err()
-                    .println("Warning: the member is at revision " + from + " already; the history after revision "
-                            + after + " is missing");
-        }
     }
 
     private void printRequest(RecordedRequest recorded) {
@@ -164,6 +169,6 @@ public final class RecordCommand {
     }
 
     private void print(JsonObject line) {
-        run.out().println(Raw.ofText(GSON.toJson(line)));
+        run.out().println(Raw.ofText(PrintableJson.of(GSON.toJson(line))));
     }
 }

@@ -57,6 +57,7 @@ final class ArchiveTool implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         // If several timelines could be meant, the tool prints this command for each.
         builder.environment().put("QUOINUTL_REVERT_COMMAND", ShellCommand.of(run.arguments()));
+        builder.environment().put("QUOINUTL_REVERT_ARGUMENTS", ShellCommand.afterFlags(run.arguments()));
         process = builder.start();
         process.getOutputStream().close();
     }

@@ -7,6 +7,7 @@ import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
 import dev.quoin.ctl.client.RpcException;
+import dev.quoin.ctl.command.cost.Display;
 import dev.quoin.ctl.print.Printer;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
@@ -74,7 +75,8 @@ public final class HistoryCommand {
         }
         boolean isEmpty = lines != null && !lines.finish();
         if (mayOmitChanges) {
-            throw new IOException("cannot tell which changes " + user + " has made: " + RoleAccounts.NOTE);
+            throw new IOException(
+                    "cannot tell which changes " + Display.text(user) + " has made: " + RoleAccounts.NOTE);
         }
         if (showsSharedAccount) {
             run.err().println("Note: " + RoleAccounts.NOTE);

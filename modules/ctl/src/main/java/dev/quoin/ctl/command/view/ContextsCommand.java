@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.view;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.cli.command.Arguments;
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
@@ -7,6 +8,7 @@ import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.context.Contexts;
+import dev.quoin.ctl.print.Shown;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Secrets;
 import dev.quoin.ctl.text.Reason;
@@ -105,8 +107,8 @@ public final class ContextsCommand {
             Map<String, List<String>> flags = contexts.get(name);
             expect(flags != null, name);
             if (flags != null) {
-                flags.forEach((flag, values) -> System.out.println(
-                        Raw.ofText("--" + flag + "=" + Secrets.masked(flag, String.join(",", values)))));
+                flags.forEach((flag, values) -> System.out.println("--" + flag + "="
+                        + Shown.key(ByteString.copyFromUtf8(Secrets.masked(flag, String.join(",", values))))));
             }
         });
     }

@@ -9,6 +9,7 @@ import dev.quoin.cli.text.GoNumber;
 import dev.quoin.cli.text.GoQuote;
 import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.command.kv.KeyRange;
+import dev.quoin.ctl.print.Shown;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Bytes;
@@ -106,7 +107,7 @@ public final class DiffCommand {
     }
 
     private void show(String sign, KeyValue pair, @Nullable KeyValue before, @Nullable KeyValue after) {
-        run.out().println(sign + " " + Bytes.raw(pair.getKey()));
+        run.out().println(sign + " " + Shown.key(pair.getKey()));
         if (run.flags().on("values")) {
             value("    - ", before);
             value("    + ", after);

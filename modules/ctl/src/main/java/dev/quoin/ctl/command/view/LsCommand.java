@@ -2,6 +2,7 @@ package dev.quoin.ctl.command.view;
 
 import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.ExitCode;
+import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.ctl.command.kv.KeyRange;
@@ -40,7 +41,9 @@ public final class LsCommand {
             }
             tree.print(run.out(), prefix);
             if (!fits) {
-                run.err().println("Too many entries to show: give a longer prefix, or a smaller --depth.");
+                throw ExitException.of(
+                        ExitCode.ERROR,
+                        "too many entries, so the tree and its counts are incomplete: give a longer prefix, or a smaller --depth");
             }
         });
     }

@@ -1,6 +1,8 @@
 package dev.quoin.ctl.command.view;
 
 import dev.quoin.cli.text.Raw;
+import dev.quoin.ctl.print.Shown;
+import dev.quoin.ctl.text.Bytes;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +56,7 @@ final class Tree {
     /** Prints one line per directory and key, with the counts on the right. */
     void print(PrintStream out, String title) {
         List<String[]> lines = new ArrayList<>();
-        lines.add(new String[] {title.isEmpty() ? "(all keys)" : Raw.text(title), Long.toString(root.keys)});
+        lines.add(new String[] {title.isEmpty() ? "(all keys)" : shown(title), Long.toString(root.keys)});
         lines(root, "", lines);
         int width = lines.stream().mapToInt(line -> line[0].length()).max().orElse(0);
         int digits = Long.toString(root.keys).length();
@@ -65,12 +67,16 @@ final class Tree {
         }
     }
 
+    private static String shown(String raw) {
+        return Raw.text(Shown.key(Bytes.of(raw)));
+    }
+
     private void lines(Directory directory, String indent, List<String[]> lines) {
         int left = directory.below.size();
         for (Map.Entry<String, Directory> each : directory.below.entrySet()) {
             left--;
             boolean isDirectory = !separator.isEmpty() && each.getKey().endsWith(separator);
-            String name = Raw.text(each.getKey());
+            String name = shown(each.getKey());
             lines.add(new String[] {
                 indent + (left == 0 ? "└── " : "├── ") + name, isDirectory ? Long.toString(each.getValue().keys) : ""
             });

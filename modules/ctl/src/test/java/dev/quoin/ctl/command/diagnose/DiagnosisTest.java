@@ -265,6 +265,15 @@ class DiagnosisTest {
 
         assertThat(String.join("\n", diagnose(null).lines()))
                 .doesNotContain("\u001b", "\u0007")
-                .contains("under /\\a/", "--client-user=$'a\\x1b[2J\\'b'");
+                .contains("under /\\a/", "--client-user=$'a\\033[2J\\047b'");
+    }
+
+    @Test
+    void suggestsNoUserThatAShellWouldCutShort() {
+        plant(0, 58, 60, minute -> minute.addRows(row("app1\0x", "Put", "/x/", 60_000)));
+
+        assertThat(String.join("\n", diagnose(null).lines()))
+                .contains("A flood")
+                .doesNotContain("--client-user");
     }
 }

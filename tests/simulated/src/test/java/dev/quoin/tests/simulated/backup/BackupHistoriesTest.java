@@ -7,6 +7,7 @@ import dev.quoin.api.host.Sealing;
 import dev.quoin.backup.ObjectStore;
 import dev.quoin.backup.Timeline;
 import dev.quoin.backup.restore.AmbiguousTimelineException;
+import dev.quoin.backup.restore.LaterWrites;
 import dev.quoin.backup.restore.RestorePlan;
 import dev.quoin.backup.restore.Target;
 import dev.quoin.backup.restore.TimelineRange;
@@ -72,6 +73,21 @@ class BackupHistoriesTest {
 
         assertThat(assertLatestIsNewest().warnings()).hasSize(2).allMatch(line -> line.startsWith("ignoring timeline"));
         assertRefused(new Target(Target.Kind.REVISION, 8));
+    }
+
+    @Test
+    void findsLaterWritesOnlyInTheSameHistory() throws IOException {
+        original.host.kill();
+        TimelineRange own = ranges().getLast();
+        RestorePlan plan = assertLatestIsNewest();
+        found(2, (int) own.end().revision() + 1);
+        TimelineRange other = ranges().getLast();
+        TimelineRange withoutBase =
+                new TimelineRange(other.timeline(), own.history(), List.of(), 0, other.end(), "", null, null);
+
+        assertThat(LaterWrites.find(List.of(own, other), plan)).isEmpty();
+        assertThat(LaterWrites.find(List.of(own, withoutBase), plan).orElseThrow())
+                .contains("no complete base", "reaches revision " + other.end().revision());
     }
 
     @Test

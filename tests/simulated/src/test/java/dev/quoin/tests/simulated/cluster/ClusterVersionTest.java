@@ -12,8 +12,8 @@ import dev.quoin.tests.simulated.fixture.NodeFixture.SimulatedHome;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a cluster that starts from the data of another etcd release. The cluster version must change to the version that
- * the members serve.
+ * Tests a cluster that starts from the data of another etcd release. The cluster version must change to the version
+ * that the members serve.
  */
 class ClusterVersionTest {
     private static void reachesServedVersion(String stored) {

@@ -1,7 +1,12 @@
 package dev.quoin.tests.robustness.disk;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.PutRequest;
+import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.tests.harness.ApiClient;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
@@ -14,6 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,23 +43,47 @@ class OfflineSnapshotIT {
         assertThat(saved).doesNotExist();
     }
 
-    /** Scripts for earlier builds pass no {@code --wal-dir}, and lose nothing if the member stopped gracefully. */
     @Test
-    void warnsIfTheLogIsElsewhere(@TempDir Path directory) {
-        Path data = directory.resolve("data");
-        try (Node node = NodeSpec.of(ServerProgram.underTest(), data)
-                        .flag("--wal-dir", directory.resolve("wal").toString())
+    @Tag("gate")
+    void failsUnlessItHasReadTheWholeLog(@TempDir Path directory) throws IOException {
+        String data = "--data-dir=" + directory.resolve("data");
+        Path wal = directory.resolve("wal");
+        Path saved = directory.resolve("saved");
+        try (Node node = NodeSpec.of(ServerProgram.underTest(), directory.resolve("data"))
+                        .flag("--wal-dir", wal.toString())
                         .start();
                 ApiClient client = node.client()) {
-            assertThat(new Ledger(100).put(client, 10)).isNull();
-            node.terminate();
+            for (int i = 1; i <= 20; i++) {
+                PutRequest put = PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("key-" + i + "-"))
+                        .build();
+                client.call(EtcdMethods.KV_PUT, put, PutResponse.class);
+            }
+            node.kill();
         }
 
-        CommandResult result =
-                save(directory.resolve("saved"), "--data-dir=" + data).expectSuccess();
+        assertNeedsFlag(saved, "give the same --wal-dir", data);
+        assertThat(save(saved, data, "--wal-dir=" + wal).expectSuccess().text()).contains("revision 21");
 
-        assertThat(result.text()).contains("revision 11");
-        assertThat(result.errors()).contains("may lack the newest writes", "--wal-dir");
+        try (Stream<Path> files = Files.list(wal)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.writeString(file, Files.readString(file, ISO_8859_1).replace("key-10-", "KEY-10-"), ISO_8859_1);
+            }
+        }
+        assertNeedsFlag(directory.resolve("damaged"), "save another member", data, "--wal-dir=" + wal);
+    }
+
+    private static void assertNeedsFlag(Path file, String reason, String... flags) {
+        CommandResult refused = save(file, flags);
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.errors()).contains(reason, "add --allow-incomplete");
+        assertThat(file).doesNotExist();
+
+        CommandResult salvaged = save(
+                file,
+                Stream.concat(Stream.of(flags), Stream.of("--allow-incomplete")).toArray(String[]::new));
+        assertThat(salvaged.expectSuccess().errors()).contains("Warning", reason);
+        assertThat(file).exists();
     }
 
     private static CommandResult save(Path file, String... flags) {

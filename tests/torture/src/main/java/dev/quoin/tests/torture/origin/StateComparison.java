@@ -88,8 +88,8 @@ public final class StateComparison {
         Path copy = cluster.directory().resolve("compared.data");
         Path exported = cluster.directory().resolve("exported.data");
         member.copyDataTo(copy);
-        List<String> arguments =
-                new ArrayList<>(List.of("export", "--plaintext", "--data-dir=" + copy, "--to-etcd=" + exported));
+        List<String> arguments = new ArrayList<>(
+                List.of("export", "--plaintext", "--allow-incomplete", "--data-dir=" + copy, "--to-etcd=" + exported));
         cluster.keyFile().ifPresent(file -> arguments.add("--encryption-key-file=" + file));
         CommandResult result = cluster.quoinutl(arguments);
         journal.require(result.exitCode() == 0, () -> "the export of " + member + " fails with " + result);
