@@ -66,7 +66,6 @@ final class AppliedEvents implements ApplyListener {
     @Override
     public void applied(long index) {
         storage.lessor.revocations().applied(index);
-        storage.auth.arriving.applied();
         storage.watches.checkPermissions();
         reads.applied(index);
     }

@@ -4,7 +4,6 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.storage.ReadView;
 import dev.quoin.core.auth.identity.Authentication;
-import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.auth.state.AuthRows;
 import dev.quoin.core.auth.state.LiveRules;
@@ -21,7 +20,6 @@ final class AuthParts {
     final Tokens tokens;
     final Passwords passwords;
     final Authentication authentication;
-    final PendingLogins arriving;
     final Sessions sessions;
     final ExternalUsers external;
 
@@ -36,16 +34,12 @@ final class AuthParts {
         rules = new LiveRules();
         tokens = parts.add(options.tokens().open(host, host.secrets(), false));
         passwords = parts.add(new Passwords(host, host.secrets(), options.passwords()));
-        authentication = new Authentication(rules, tokens);
-        sessions = new Sessions(host.clock(), options.sessionTtl());
-        external = new ExternalUsers(environment.providers(), authentication, rules, sessions, timeout);
         // Under etcd's rules, a token holds the index of the login entry minus 1. A token with index N therefore
         // becomes valid only when entry N + 1 is applied.
-        arriving = parts.add(new PendingLogins(
-                authentication,
-                () -> backend.appliedIndex() - (stateRules.isEtcdCompatible() ? 1 : 0),
-                host,
-                timeout.toNanos()));
+        authentication = new Authentication(
+                rules, tokens, () -> backend.appliedIndex() - (stateRules.isEtcdCompatible() ? 1 : 0));
+        sessions = new Sessions(host.clock(), options.sessionTtl());
+        external = new ExternalUsers(environment.providers(), authentication, rules, sessions, timeout);
         // Otherwise a reader could pair a snapshot's values with the permissions that the snapshot revokes.
         backend.beforeSwap(this::load);
     }

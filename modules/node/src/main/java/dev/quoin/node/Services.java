@@ -159,10 +159,9 @@ final class Services {
                         relay,
                         limits,
                         authorizer,
-                        storage.auth.arriving,
                         cluster.proposer::countRefusal,
                         host.clock()),
-                new TokenWaits(authorizer, storage.auth.arriving),
+                new TokenWaits(authorizer),
                 new LimitStage(
                         storage.limits,
                         storage.auth.external::shownCaller,

@@ -6,7 +6,6 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
-import dev.quoin.core.auth.identity.PendingLogins;
 import dev.quoin.core.auth.rules.CallKind;
 import dev.quoin.core.auth.rules.MethodRules;
 import dev.quoin.core.auth.rules.MethodRules.Guard;
@@ -60,7 +59,6 @@ public final class CallAdmission {
     private final Relay relay;
     private final RequestOptions limits;
     private final Authorizer authorizer;
-    private final PendingLogins logins;
     private final RepeatedRefusals refusals;
     private final Runnable onRefusedWrite;
 
@@ -79,7 +77,6 @@ public final class CallAdmission {
             Relay relay,
             RequestOptions limits,
             Authorizer authorizer,
-            PendingLogins logins,
             Runnable onRefusedWrite,
             Clock clock) {
         this.onRefusedWrite = onRefusedWrite;
@@ -87,7 +84,6 @@ public final class CallAdmission {
         this.relay = relay;
         this.limits = limits;
         this.authorizer = authorizer;
-        this.logins = logins;
         this.role = role;
         this.health = health;
         this.open = new OpenStreams(heap);
@@ -163,8 +159,7 @@ public final class CallAdmission {
         return ClientType.of(
                 call,
                 rules.guard() != Guard.PUBLIC
-                        && (logins.isLoginPending(call)
-                                || authorizer.authentication().isTokenAhead(call)));
+                        && authorizer.authentication().isTokenAhead(call));
     }
 
     private static CallType type(EtcdMethods method, CallKind kind, Call call) {

@@ -1,5 +1,6 @@
 package dev.quoin.core.auth.identity;
 
+import java.util.function.LongSupplier;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.transport.Call;
@@ -32,11 +33,17 @@ public final class Authentication implements Callers {
 
     private final LiveRules rules;
     private final Tokens tokens;
+    private final LongSupplier lastLogin;
     private final ProviderTokens providerTokens = new ProviderTokens();
     private volatile Caller root = Caller.ANONYMOUS;
 
-    /** Creates an authenticator that uses the given rules and tokens. */
-    public Authentication(LiveRules rules, Tokens tokens) {
+    /**
+     * Creates an authenticator that uses the given rules and tokens.
+     *
+     * @param lastLogin supplies the highest index that a simple token can have if its login is applied
+     */
+    public Authentication(LiveRules rules, Tokens tokens, LongSupplier lastLogin) {
+        this.lastLogin = lastLogin;
         this.rules = rules;
         this.tokens = tokens;
     }
@@ -139,25 +146,22 @@ public final class Authentication implements Callers {
     }
 
     /**
-     * Returns the index that this member must apply before it can check the call's token, or 0 if the token can be
-     * checked now.
-     */
-    long requiredIndex(Call call) {
-        String token = isOn() ? token(call) : null;
-        long from = token == null ? 0 : tokens.requiredIndex(token);
-        // If an authentication provider has accepted the token, there is no login to wait for, even if the token looks
-        // like a simple token.
-        return from == 0 || call.identity().isByToken() ? 0 : from;
-    }
-
-    /**
-     * Returns true if the call's token is {@linkplain Tokens#isAhead ahead} of this member, and needs a read barrier.
+     * Returns true if the call's token may come from entries that this member has not applied, so that it needs a read
+     * barrier. If the token is still unknown after the barrier, the cluster never issued it, or lost it in a restore.
      */
     public boolean isTokenAhead(Call call) {
         Rules now = rules.now();
         String token = now.enabled() && !isPublicMethod(call.method()) ? token(call) : null;
+        if (token == null) {
+            return false;
+        }
+        long login = tokens.requiredIndex(token);
+        // A provider's token may look like a simple token.
+        if (login != 0 && !call.identity().isByToken()) {
+            return Long.compareUnsigned(login, lastLogin.getAsLong()) > 0;
+        }
         // Skip the tokens of an authentication provider, because a failed verification is not cached.
-        return token != null && providerTokens.find(call, token, now.revision()) == null && tokens.isAhead(token, now);
+        return providerTokens.find(call, token, now.revision()) == null && tokens.isAhead(token, now);
     }
 
     /** Returns the caller for requests that this member makes on its own behalf. */

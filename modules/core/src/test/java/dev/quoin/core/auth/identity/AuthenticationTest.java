@@ -49,7 +49,7 @@ class AuthenticationTest {
             rules.userChanged("alice", User.getDefaultInstance(), 2);
         }
         rules.switched(true, 3);
-        authentication = new Authentication(rules, tokens);
+        authentication = new Authentication(rules, tokens, () -> 98);
     }
 
     @AfterEach
@@ -118,9 +118,11 @@ class AuthenticationTest {
      */
     @Test
     void doesNotDelayProviderTokenThatResemblesSimpleToken() {
-        assertThat(authentication.requiredIndex(call("token", "abc.99", ALICE))).isZero();
-        assertThat(authentication.requiredIndex(call("token", "abc.99", Identity.anonymous())))
-                .isEqualTo(99);
+        assertThat(authentication.isTokenAhead(call("token", "abc.99", ALICE))).isFalse();
+        assertThat(authentication.isTokenAhead(call("token", "abc.99", Identity.anonymous())))
+                .isTrue();
+        assertThat(authentication.isTokenAhead(call("token", "abc.98", Identity.anonymous())))
+                .isFalse();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.quoin.tests.simulated.auth;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -123,6 +124,21 @@ class LaggingAuthTest {
                                 headers)
                         .text())
                 .isEmpty();
+    }
+
+    /** A restored cluster has a new log, which may never reach the index of an earlier login. */
+    @Test
+    void tokenOfLostLoginIsRefusedAsSoonAsTheBarrierHasPassed() {
+        enable();
+        long began = member.host.clock().nanoTime();
+        MessageLite range =
+                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+
+        assertThat(callBefore(() -> {}, EtcdMethods.KV_RANGE, range, Map.of("token", "secret.1000000")))
+                .isEqualTo(EtcdError.INVALID_AUTH_TOKEN.text());
+        assertThat(Duration.ofNanos(member.host.clock().nanoTime() - began))
+                .as("virtual time")
+                .isLessThan(Duration.ofSeconds(1));
     }
 
     private String callBefore(

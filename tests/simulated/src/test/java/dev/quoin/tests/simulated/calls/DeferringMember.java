@@ -52,8 +52,7 @@ final class DeferringMember implements AutoCloseable {
         boolean appliesTo(EtcdMethods method) {
             MethodRules rules = MethodRules.of(method);
             return switch (this) {
-                case PENDING_LOGIN -> true;
-                case TOKEN_AHEAD, UNKNOWN_SESSION, TOKEN_CHECK, NEW_ROLE_ACCOUNT ->
+                case PENDING_LOGIN, TOKEN_AHEAD, UNKNOWN_SESSION, TOKEN_CHECK, NEW_ROLE_ACCOUNT ->
                     rules.guard() != MethodRules.Guard.PUBLIC;
                 case RELAYED_WRITE ->
                     rules.stream() == MethodRules.StreamKind.READ || rules.stream() == MethodRules.StreamKind.BACKUP;
