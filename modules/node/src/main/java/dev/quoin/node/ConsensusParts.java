@@ -44,6 +44,7 @@ import dev.quoin.core.maintenance.LogTrimmer;
 import dev.quoin.core.maintenance.PeriodicMaintenance;
 import dev.quoin.core.maintenance.Quota;
 import dev.quoin.core.maintenance.QuotaSize;
+import dev.quoin.core.maintenance.RecoveryBump;
 import dev.quoin.core.membership.ClusterOptions;
 import dev.quoin.core.membership.LeadershipTransfers;
 import dev.quoin.core.membership.MemberRole;
@@ -64,6 +65,8 @@ import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.recording.Recorder;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.rpc.RequestOptions;
+import dev.quoin.core.store.RecoveryMark;
+import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.HashMap;
 import java.util.List;
@@ -97,6 +100,7 @@ final class ConsensusParts {
     final MemberMonitor monitor;
     final LogTrimmer trimmer;
     final PeriodicMaintenance maintenance;
+    final RecoveryBump bump;
     final VersionMonitor versions;
     final CorruptionCheck corruption;
     final AutoCompactor autoCompactor;
@@ -109,6 +113,7 @@ final class ConsensusParts {
     /** The guard against copies and rollbacks, or null if the engine needs none. */
     final @Nullable RollbackGuard rollbacks;
 
+    private final Store store;
     private final QuotaSize quotaSize;
     private final Leadership leadership;
     private final RepairCoordinator repairs;
@@ -220,6 +225,9 @@ final class ConsensusParts {
                 quota,
                 config.member(),
                 options.cluster().electionTimeout().toNanos());
+        bump = new RecoveryBump(context, proposer);
+        peers.respond(RecoveryBump.RPC, bump::mark);
+        store = storage.store;
         VersionGauge gauge =
                 new VersionGauge(host.meters(), storage.store, config.member().apiVersion());
         versions = new VersionMonitor(
@@ -336,9 +344,18 @@ final class ConsensusParts {
                 health.startReplicaProbe();
             }
         });
-        if (backup != null) {
-            backup.start();
+        ContinuousBackup uploads = backup;
+        if (uploads != null && RecoveryMark.read(store) == RecoveryMark.NONE) {
+            uploads.start();
+        } else if (uploads != null) {
+            // The bump ends a timeline, so an earlier base would be wasted.
+            whenCurrent(uploads::start);
         }
+    }
+
+    /** Runs a task on the agent after this member has caught up, and has raised its revision after a recovery. */
+    void whenCurrent(Runnable task) {
+        maintenance.whenReady(() -> bump.whenDone(task));
     }
 
     /**

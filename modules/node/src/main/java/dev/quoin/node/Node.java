@@ -18,6 +18,7 @@ import dev.quoin.core.cost.ProcessVitals;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.quota.QuotaMetric;
 import dev.quoin.core.rpc.ApiMeters;
+import dev.quoin.core.store.RecoveryMark;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
@@ -202,12 +203,27 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a task after this member has published its attributes, has caught up and has passed its initial check.
+     * Runs a task after this member has published its attributes, has caught up, has raised its revision after a
+     * recovery, and has passed its initial check.
      *
      * @param task runs on an agent; must not block
      */
     public void whenReady(Runnable task) {
-        cluster.maintenance.whenReady(() -> cluster.corruption.whenChecked(task));
+        cluster.whenCurrent(() -> cluster.corruption.whenChecked(task));
+    }
+
+    /**
+     * Runs a task after this member is ready, and a bump to the clock would raise its revision.
+     *
+     * @param task runs on an agent; must not block
+     */
+    public void whenClockIsAhead(Runnable task) {
+        whenReady(() -> cluster.housekeeping.schedule(0, () -> cluster.bump.whenClockIsAhead(task)));
+    }
+
+    /** Makes the cluster raise its revision before this member is ready. Must precede {@link #start}. */
+    public void markRecovered() {
+        RecoveryMark.write(storage.store, environment.host().secrets().nextLong());
     }
 
     /** Runs a task when this member learns that it was removed from the cluster. */

@@ -27,6 +27,15 @@ public interface LogRecovery {
      */
     byte[] call(long member, String method, byte[] request);
 
+    /**
+     * Tells a member that the cluster will continue from a state that may lack acknowledged writes. The member then
+     * raises the revision before it serves, so that no revision is issued twice. An engine SHOULD call this for every
+     * reachable member before it lets any of them continue, and not when a member joins a recovered cluster.
+     *
+     * @throws dev.quoin.api.peer.ClusterException if the member is unreachable or already serves clients
+     */
+    default void announceLoss(long member) {}
+
     /** Waits for about a second. */
     void pause();
 

@@ -316,34 +316,6 @@ public record RestorePlan(
     }
 
     /**
-     * Returns the given bump if it compacts every archived revision, and otherwise the smallest multiple of
-     * {@code step} that does. The cluster that a bump creates does not count against it until all of its
-     * {@code members} have run, because some may already run while the last one is restored.
-     */
-    public long sufficientBump(List<TimelineRange> ranges, long usualId, int members, long bump, long step) {
-        long amount = bump;
-        while (true) {
-            long restored = clusterId(usualId, amount);
-            long highest = ranges.stream()
-                    .filter(range -> range.timeline().clusterId() != restored || haveAllRun(range, members))
-                    .mapToLong(range -> range.end().revision())
-                    .max()
-                    .orElse(0);
-            // A client that has seen the highest revision resumes at the next one, which must be compacted too.
-            long lost = highest + 1 - point.revision();
-            if (amount > lost) {
-                return amount;
-            }
-            // A running cluster is at most one step above the bump that created it, so do not jump over that bump.
-            amount = Math.max(amount / step + 1, lost / step) * step;
-        }
-    }
-
-    private static boolean haveAllRun(TimelineRange range, int members) {
-        return range.history() != null && range.history().directories().size() >= members;
-    }
-
-    /**
      * Derives the ID of a cluster that is restored to this point. Members that were restored to different points get
      * different cluster IDs, so they reject each other instead of diverging silently.
      */

@@ -7,9 +7,11 @@ import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.WriteTxn;
 import dev.quoin.core.apply.AheadMark;
 import dev.quoin.core.cluster.Alarms;
+import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.KeyScan;
 import dev.quoin.core.store.Keys;
+import dev.quoin.core.store.RecoveryMark;
 import dev.quoin.core.store.RevisionBump;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
@@ -20,6 +22,7 @@ import dev.quoin.protocol.rpc.RangeResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.Objects;
 
 /** Operations on a backend that no member is using, such as one after a {@link Replay}. */
 public final class RestoredStore {
@@ -63,6 +66,21 @@ public final class RestoredStore {
         }
         backend.sync();
         return revision;
+    }
+
+    /** Returns the revision. */
+    public long revision() {
+        return Store.open(backend).revision();
+    }
+
+    /** Durably makes the cluster raise its revision to the clock before it serves this restored state. */
+    public void markRecovered() {
+        Store store = Store.open(backend);
+        long id;
+        try (ReadView view = backend.openView()) {
+            id = Objects.requireNonNull(ClusterHistory.of(view)).id();
+        }
+        RecoveryMark.write(store, id);
     }
 
     /** Returns true if the cluster had a {@code CORRUPT} alarm at this point. */

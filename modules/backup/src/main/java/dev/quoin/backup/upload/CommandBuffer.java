@@ -78,7 +78,7 @@ public final class CommandBuffer implements CommandTap, AutoCloseable {
 
     @Override
     public synchronized void stateReplaced() {
-        clear("the member received a snapshot");
+        clear("the member received a snapshot, or raised its revision");
     }
 
     /** Skips a position, so that even a reader that had read everything notices the gap. */

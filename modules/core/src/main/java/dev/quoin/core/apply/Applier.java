@@ -39,6 +39,8 @@ import dev.quoin.core.store.StoreView;
 import dev.quoin.protocol.internal.InternalRaftRequest;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The state machine. It applies committed requests to the store, and then notifies watchers and proposers. The result
@@ -50,6 +52,7 @@ import java.util.Optional;
  * {@link StoreTxn}), and each response has a {@link ResponseLimit}.
  */
 public final class Applier implements StateMachine {
+    private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
     private static final String LAST_VERSION_WITH_V2_REQUESTS = "3.5.0";
 
     private final ReplaceableBackend backend;
@@ -187,11 +190,21 @@ public final class Applier implements StateMachine {
         times.committed();
         appliedBytes += bytes;
         committed(revisions, last);
+        if (txn.isBumped()) {
+            bumped(txn.revision());
+        }
         times.end(next - from);
         if (term != termBefore) {
             pending.termBegun(term);
         }
         return next;
+    }
+
+    private void bumped(long revision) {
+        LOG.atInfo()
+                .addKeyValue("new-latest-revision", revision)
+                .log("raised the revision, and marked the history as compacted");
+        listener.stateReplaced();
     }
 
     private void firstPartCommitted(List<RevisionEvents> earlier, long index) {
@@ -285,7 +298,12 @@ public final class Applier implements StateMachine {
             recorder.applied(entry.index(), envelope.operation(), command, txn.revision(), outcome);
         }
         txn.endRequest();
-        tap.applied(entry.index(), command, txn.revision());
+        if (txn.isBumped()) {
+            // A backup timeline that spanned the bump would seem to have the revisions that were lost.
+            tap.stateReplaced();
+        } else {
+            tap.applied(entry.index(), command, txn.revision());
+        }
         times.applied(entry, envelope.operation(), outcome.error() == null);
         byte[] mark = envelope.mark();
         if (mark != null) {

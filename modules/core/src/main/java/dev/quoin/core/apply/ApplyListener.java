@@ -34,7 +34,10 @@ public interface ApplyListener {
     /** Derives all state in memory from the store. Called at startup, and on the apply thread after each snapshot. */
     void load();
 
-    /** Called on the apply thread after a snapshot and its {@link #load}, to restart the work on the former state. */
+    /**
+     * Called on the apply thread after a snapshot and its {@link #load}, or after a bump of the revision, to restart
+     * the work on the former state.
+     */
     void stateReplaced();
 
     /**

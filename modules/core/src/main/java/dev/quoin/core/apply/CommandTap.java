@@ -14,6 +14,6 @@ public interface CommandTap {
     /** Receives a command, and the store's revision after it. */
     void applied(long index, byte[] command, long revision);
 
-    /** Called before a snapshot replaces the state. The tap never sees the commands that the snapshot covers. */
+    /** Called before a snapshot or a bump of the revision takes effect. The tap never sees the commands behind them. */
     void stateReplaced();
 }

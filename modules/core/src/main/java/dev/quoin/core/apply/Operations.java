@@ -8,6 +8,7 @@ import dev.quoin.core.auth.rules.RequestRules;
 import dev.quoin.core.auth.state.LiveRules;
 import dev.quoin.core.cluster.AlarmGate;
 import dev.quoin.core.cluster.Alarms;
+import dev.quoin.core.cluster.BumpRequest;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.CompactionRequests;
 import dev.quoin.core.cluster.MemberAttributes;
@@ -247,6 +248,10 @@ public final class Operations {
     }
 
     private byte[] checkpoint(StoreTxn txn, LeaseCheckpointRequest request) {
+        BumpRequest bump = BumpRequest.in(request);
+        if (bump != null) {
+            bump.apply(txn);
+        }
         request.getCheckpointsList().forEach(c -> leases.checkpoint(txn, c.getID(), c.getRemainingTTL()));
         return LeaseCheckpointResponse.newBuilder()
                 .setHeader(headers.message(txn.revision()))

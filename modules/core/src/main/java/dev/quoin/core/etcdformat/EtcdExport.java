@@ -11,6 +11,7 @@ import dev.quoin.api.support.Fsync;
 import dev.quoin.api.support.PrivateFiles;
 import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.StoredMembership;
+import dev.quoin.core.store.RecoveryMark;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.wire.PrivateFields;
@@ -78,6 +79,10 @@ public final class EtcdExport {
             String conflict = StoredMembership.conflict(view.backend());
             if (conflict != null) {
                 throw new IOException(conflict);
+            }
+            if (RecoveryMark.read(view.backend()) != RecoveryMark.NONE) {
+                throw new IOException("the data was recovered, but its revision has not been raised yet, which etcd"
+                        + " cannot do: start the cluster once, or restore it with --bump-revision");
             }
             EtcdExport export = new EtcdExport(pinned, log, owner, version);
             Path snap =

@@ -2,6 +2,7 @@ package dev.quoin.core.peer;
 
 import dev.quoin.core.cluster.ClusterHistory;
 import dev.quoin.core.cluster.ClusterTable;
+import dev.quoin.core.store.RecoveryMark;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import java.nio.ByteBuffer;
@@ -62,6 +63,8 @@ public final class HistoryGuard {
     /** Becomes true once and stays true, so that a running cluster reads no state for a message. */
     private volatile boolean confirmed;
 
+    private volatile boolean mayAwaitBump = true;
+
     /**
      * Creates a guard.
      *
@@ -118,7 +121,7 @@ public final class HistoryGuard {
 
     /** Returns true if a message is accepted that does not have this member's directory ID. */
     boolean admits(long from, long directoryId) {
-        if (confirmed && marks.isEmpty()) {
+        if (confirmed && marks.isEmpty() && !awaitsBump()) {
             return true;
         }
         Sender sender = new Sender(from, directoryId);
@@ -143,6 +146,10 @@ public final class HistoryGuard {
     }
 
     private boolean admitsUnmarked(Sender sender) {
+        if (awaitsBump()) {
+            refuse(sender.memberId(), "it has no history ID, and may be unable to raise the revision");
+            return false;
+        }
         if (!isUnconfirmed() || unmarked.getOrDefault(sender, false)) {
             return true;
         }
@@ -152,6 +159,15 @@ public final class HistoryGuard {
             unmarked.putIfAbsent(sender, false);
         }
         return false;
+    }
+
+    /** Returns true while a restored state has its {@link RecoveryMark}. An etcd member would ignore the bump. */
+    private boolean awaitsBump() {
+        if (mayAwaitBump) {
+            ClusterHistory history = history();
+            mayAwaitBump = history != null && history.restored() && RecoveryMark.read(store) != RecoveryMark.NONE;
+        }
+        return mayAwaitBump;
     }
 
     /** Returns the senders whose messages are dropped until they are {@link #verified}. */

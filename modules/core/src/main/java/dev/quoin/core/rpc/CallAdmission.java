@@ -158,8 +158,7 @@ public final class CallAdmission {
     private ClientType client(MethodRules rules, Call call) {
         return ClientType.of(
                 call,
-                rules.guard() != Guard.PUBLIC
-                        && authorizer.authentication().isTokenAhead(call));
+                rules.guard() != Guard.PUBLIC && authorizer.authentication().isTokenAhead(call));
     }
 
     private static CallType type(EtcdMethods method, CallKind kind, Call call) {

@@ -2,17 +2,10 @@ package dev.quoin.core.rpc;
 
 import dev.quoin.api.internal.RareBranch;
 import dev.quoin.api.transport.Call;
-import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
-import dev.quoin.core.auth.identity.DeferredStream;
-import dev.quoin.core.auth.rules.MethodRules;
-import dev.quoin.core.auth.rules.MethodRules.Guard;
 import dev.quoin.core.response.CallResponses;
-import dev.quoin.core.response.EndedStream;
-import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
-import java.nio.ByteBuffer;
 
 /**
  * The pipeline stage that delays a call whose token is newer than this member's state until a read barrier has passed.

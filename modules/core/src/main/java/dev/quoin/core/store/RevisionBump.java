@@ -7,7 +7,7 @@ import dev.quoin.api.storage.WriteTxn;
 import java.nio.ByteBuffer;
 
 /**
- * The revision that was created by the last restore with {@code --bump-revision}.
+ * The revision that was created by the last recovery that raised the revision.
  *
  * <p>etcd stores this revision in its key bucket, as a row that has no value. etcd indexes that row as a version of the
  * empty key. No request can change the empty key, so the row survives every compaction and is part of every hash. Only

@@ -353,7 +353,7 @@ public final class Store {
     private List<RevisionEvents> commit(StoreTxn batch, long appliedIndex, boolean isPart) {
         try (WriteTxn txn = batch.tables()) {
             List<RevisionEvents> revisions = batch.finish();
-            if (!revisions.isEmpty()) {
+            if (!revisions.isEmpty() || batch.isBumped()) {
                 usage.size().add(batch.takeAddedBytes());
                 writeRevision(txn, batch.endedRevision(), compactedDone());
             }

@@ -26,16 +26,24 @@ public final class StoreFormat {
     /** The format version of a store whose history table has {@link Generations}. It includes the earlier ones. */
     static final long WITH_GENERATIONS = 6;
 
+    /**
+     * The format version while a store has a {@link RecoveryMark}. It includes the earlier ones. A release that does
+     * not know the mark would serve repeated revisions, and would ignore the entry that raises them.
+     */
+    static final long WITH_RECOVERY_MARK = 7;
+
     private StoreFormat() {}
 
     /** Throws a {@link StorageException} if the tables have an unknown format. */
     static void requireKnown(ReadView view) {
         long format = StoreMeta.FORMAT.read(view, BASE);
-        if (format != BASE && format != WITH_RULES && format != WITH_EARLIER_DELETIONS && format != WITH_GENERATIONS) {
+        if (format != BASE
+                && format != WITH_RULES
+                && (format < WITH_EARLIER_DELETIONS || format > WITH_RECOVERY_MARK)) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
                     "the data has format " + format + ", but this version reads formats " + BASE + ", " + WITH_RULES
-                            + ", " + WITH_EARLIER_DELETIONS + " and " + WITH_GENERATIONS,
+                            + ", " + WITH_EARLIER_DELETIONS + " to " + WITH_RECOVERY_MARK,
                     new ConfigException("the data needs another version of Quoin"));
         }
     }

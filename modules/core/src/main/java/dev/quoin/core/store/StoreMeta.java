@@ -35,6 +35,8 @@ enum StoreMeta {
     PEAK("peak"),
     /** The {@link Generations} of the history table. Missing if it has none. */
     GENERATIONS("generations"),
+    /** The {@link RecoveryMark}. */
+    RECOVERY("recovery"),
     /** The compacted revision. */
     COMPACTED("compacted"),
     /** The revision of the last finished compaction, whose obsolete versions have all been removed. */

@@ -57,6 +57,7 @@ public final class StoreTxn extends StoreView {
 
     private int changes;
     private boolean isLarge;
+    private boolean isBumped;
 
     /** The change in the store's size from the committed parts of the current request. */
     private long requestAddedBytes;
@@ -315,6 +316,19 @@ public final class StoreTxn extends StoreView {
         compacted = upTo;
     }
 
+    /** Raises the revision, and marks all history as compacted. The batch is then full. */
+    public void bump(long revision) {
+        current = revision;
+        compact(revision);
+        RevisionBump.write(txn, revision);
+        isBumped = true;
+    }
+
+    /** Returns true if the batch ends with a {@link #bump}. */
+    public boolean isBumped() {
+        return isBumped;
+    }
+
     /**
      * Lets the compaction that was just {@linkplain #compact applied} remove {@link Orphans}. All members must do so at
      * the same log entry.
@@ -377,7 +391,7 @@ public final class StoreTxn extends StoreView {
      * @param otherBytes the heap that the caller holds until the commit
      */
     public boolean isFull(long otherBytes) {
-        return batchBytes + otherBytes > partBytes;
+        return isBumped || batchBytes + otherBytes > partBytes;
     }
 
     /** Returns a scan that counts as {@linkplain Store#progress progress}, because a scan can take a long time. */

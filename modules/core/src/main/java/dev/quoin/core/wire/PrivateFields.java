@@ -21,6 +21,7 @@ import java.util.List;
  *   <li>{@code AlarmRequest}, varint: present if a member raised the alarm automatically
  *   <li>{@code CompactionRequest}, varint: the format level of all members, as {@code CompactionRequests} encodes it
  *   <li>{@code InternalAuthenticateRequest}, string: the session of an external user
+ *   <li>{@code LeaseCheckpointRequest}, string: a {@code BumpRequest}
  *   <li>{@code Member} in an addition, varint: the maximum number of learners in the cluster
  *   <li>{@code Member} in an update or a removal, string: the automatic repair that proposed the change
  *   <li>{@code MemberListResponse} to a peer, varint: present if the sender's history began with a restore

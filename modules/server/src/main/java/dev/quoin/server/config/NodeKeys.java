@@ -231,7 +231,8 @@ public final class NodeKeys {
                         "force-new-cluster-bump-amount",
                         ConfigType.INTEGER,
                         "0",
-                        "With --force-new-cluster, add this amount to the revision and mark the history as compacted.",
+                        "With --force-new-cluster, add this amount to the revision and mark the history as compacted."
+                                + " If not given, the member chooses a revision that the cluster has never used.",
                         ConfigRange.between("0", "1000000000000000"))
                 .key(
                         "max-learners",

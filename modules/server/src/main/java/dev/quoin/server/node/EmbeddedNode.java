@@ -31,6 +31,9 @@ public final class EmbeddedNode implements AutoCloseable {
     /** Flags without effect, because the host program configures logging. */
     private static final List<String> IDLE = List.of("log-level", "log-format", "log-outputs", "enable-log-rotation");
 
+    /** The time in which a forced member must apply its log, and its clock must pass its revision. */
+    private static final Duration FORCED_START = Duration.ofMinutes(10);
+
     private final RunningNode running;
 
     private EmbeddedNode(RunningNode running) {
@@ -95,10 +98,6 @@ public final class EmbeddedNode implements AutoCloseable {
         if (options.features().repairs()) {
             throw new ConfigException("an embedded node does not support --auto-repair, which restarts the node");
         }
-        if (values.number(ForcedBump.KEY) > 0) {
-            throw new ConfigException(
-                    "an embedded node does not support --" + ForcedBump.KEY + ", which restarts the node");
-        }
         MemoryBudget.ofLauncher().check(values);
         Providers providers = Providers.choose(options.plugins(), settings, plugins);
         providers.rejectUnusedFlags(settings);
@@ -106,7 +105,20 @@ public final class EmbeddedNode implements AutoCloseable {
         IDLE.stream()
                 .filter(values::isGiven)
                 .forEach(name -> StartLog.withoutEffect(name, "the embedding application configures logging"));
-        return NodeAssembly.start(options, settings, providers, around, null);
+        ForcedBump bump = new ForcedBump(options, settings, providers);
+        if (!options.joining().forceNew() || !bump.applies()) {
+            return NodeAssembly.start(options, settings, providers, around, null);
+        }
+        do {
+            try (EmbeddedNode forced =
+                    new EmbeddedNode(NodeAssembly.start(options, settings, providers, around, null))) {
+                if (!forced.await(task -> bump.whenPossible(forced.running, task), FORCED_START)) {
+                    throw new ConfigException("the forced member could not raise its revision within "
+                            + FORCED_START.toMinutes() + " minutes; its log says why");
+                }
+            }
+        } while (!bump.run());
+        return NodeAssembly.start(options.withoutForce(), settings, providers, around, null);
     }
 
     private static <T> T inOneLine(Supplier<T> step) {
@@ -125,8 +137,19 @@ public final class EmbeddedNode implements AutoCloseable {
      *     or binding fails
      */
     public List<InetSocketAddress> serve(Duration timeout) {
+        if (!await(running::whenReady, timeout)) {
+            throw new ConfigException("the member found no leader within " + timeout.toSeconds()
+                    + " s: a majority of the cluster's members must run and reach each other");
+        }
+        running.node()
+                .whenRestricted(() -> running.fail("this member was rolled back; start it again to let it catch up"));
+        return inOneLine(running::serve);
+    }
+
+    /** Waits for an event, and returns false after the timeout. Throws if the cluster rejects this member. */
+    private boolean await(Consumer<Runnable> event, Duration timeout) {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
-        running.whenReady(() -> ready.complete(true));
+        event.accept(() -> ready.complete(true));
         running.whenDirectoryIdMismatch(ready::completeExceptionally);
         Consumer<String> stop = reason -> {
             if (!ready.completeExceptionally(new ConfigException(reason))) {
@@ -138,17 +161,11 @@ public final class EmbeddedNode implements AutoCloseable {
         running.whenRemoved(() -> ready.completeExceptionally(
                 new ConfigException("the member has been permanently removed from the cluster")));
         try {
-            if (!ready.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .join()) {
-                throw new ConfigException("the member found no leader within " + timeout.toSeconds()
-                        + " s: a majority of the cluster's members must run and reach each other");
-            }
+            return ready.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof ConfigException refused ? refused : e;
         }
-        running.node()
-                .whenRestricted(() -> running.fail("this member was rolled back; start it again to let it catch up"));
-        return inOneLine(running::serve);
     }
 
     /** Returns the id by which the cluster knows this member. */

@@ -6,6 +6,7 @@ import dev.quoin.api.consensus.LoggedEntry;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.backup.restore.RestoredStore;
+import dev.quoin.core.maintenance.ClockRevision;
 import dev.quoin.server.config.EncryptionKeys;
 import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
@@ -20,31 +21,53 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements {@code --force-new-cluster-bump-amount}. The survivor may lack writes that clients have seen, so their
- * revisions would otherwise repeat.
+ * Raises the revision at a forced start: by {@code --force-new-cluster-bump-amount}, or else to the clock. The survivor
+ * may lack writes that clients have seen, so their revisions would otherwise repeat.
  *
- * <p>The bump is not a log entry, which etcd members could not apply. The forced member first applies its whole log
- * without serving clients, and stops. One transaction then raises the revision and supersedes the log, so that later
- * members get a snapshot instead of replaying the log to a lower revision.
+ * <p>On Raft, the bump is not a log entry, because an etcd member that joins could replay the log, and would ignore it.
+ * The forced member first applies its whole log without serving clients, and stops. One transaction then raises the
+ * revision and supersedes the log, so that later members get a snapshot instead of replaying the log to a lower
+ * revision.
  */
 record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
     static final String KEY = "force-new-cluster-bump-amount";
 
     private static final Logger LOG = LoggerFactory.getLogger(ForcedBump.class);
 
+    /** Returns the amount to add to the revision, or {@link ClockRevision#AMOUNT}. */
     long amount() {
-        return settings.node().number(KEY);
+        return settings.node().isGiven(KEY) ? settings.node().number(KEY) : ClockRevision.AMOUNT;
     }
 
-    /** Returns true if a forced start must raise the revision. A member without data has no revisions to repeat. */
+    /** Returns true if a forced start must stop the member for {@link #run}. */
     boolean applies() {
-        if (amount() == 0) {
-            return false;
-        }
-        // No capability says that an engine restarts its log after a state that is ahead of it.
-        if (!providers.consensus().name().equals("raft")) {
+        if (amount() > 0 && !isRaft()) {
             throw new ConfigException("--" + KEY + " needs --consensus=raft");
         }
+        return amount() != 0 && isRaft() && hasData();
+    }
+
+    /** Returns true if this start must raise the revision with a log entry instead. */
+    boolean needsEntry() {
+        return options.joining().forceNew() && amount() == ClockRevision.AMOUNT && !isRaft() && hasData();
+    }
+
+    /** Runs a task when the forced member can be stopped for {@link #run}. */
+    void whenPossible(RunningNode node, Runnable task) {
+        if (amount() == ClockRevision.AMOUNT) {
+            node.node().whenClockIsAhead(task);
+        } else {
+            node.whenReady(task);
+        }
+    }
+
+    /** No capability says that an engine restarts its log after a state that is ahead of it. */
+    private boolean isRaft() {
+        return providers.consensus().name().equals("raft");
+    }
+
+    /** A member without data has no revisions to repeat. */
+    private boolean hasData() {
         return DataDirectory.isInUse(options.identity().dataDir(), log()) || new StartupImport(options).isPending();
     }
 
@@ -54,7 +77,7 @@ record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
                 DataDirectory.logAt(options.identity().dataDir()));
     }
 
-    /** Durably raises the revision of the stopped member. Returns false if it must first apply more entries. */
+    /** Durably raises the revision of the stopped member. Returns false if it must first run again. */
     boolean run() {
         Sealing sealing = EncryptionKeys.read(settings.node());
         try (DataDirectory directory = DataDirectory.open(options.identity().dataDir())) {
@@ -65,22 +88,26 @@ record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
                     LogReader log = providers.consensus().openLog(new FileDisk(true, sealing), log())) {
                 Tail tail = new Tail(store.appliedIndex());
                 log.forEach(tail::add);
-                if (tail.hasEffect) {
+                RestoredStore state = new RestoredStore(store);
+                long amount = amount() == ClockRevision.AMOUNT
+                        ? ClockRevision.at(System.currentTimeMillis()) - state.revision()
+                        : amount();
+                if (tail.hasEffect || amount <= 0) {
                     return false;
                 }
                 // The backup must not continue its timeline across the bump.
                 directory.forgetFormerCluster();
-                raise(store, tail.last);
+                raise(state, amount, tail.last);
                 return true;
             }
         }
     }
 
-    private void raise(StorageBackend store, long lastIndex) {
-        long revision = new RestoredStore(store).bumpAfterLog(amount(), lastIndex);
+    private static void raise(RestoredStore state, long amount, long lastIndex) {
+        long revision = state.bumpAfterLog(amount, lastIndex);
         // OpenShift's tests read the key bump-amount from the log.
         LOG.atInfo()
-                .addKeyValue("bump-amount", amount())
+                .addKeyValue("bump-amount", amount)
                 .addKeyValue("new-latest-revision", revision)
                 .log("raised the revision, and marked the history as compacted");
     }

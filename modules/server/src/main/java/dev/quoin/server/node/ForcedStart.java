@@ -76,7 +76,7 @@ final class ForcedStart {
     }
 
     private boolean isRecorded() throws IOException {
-        return Files.exists(marker) && holds(marker, place()) && (bump.amount() == 0 || holds(bumpMarker, amount()));
+        return Files.exists(marker) && holds(marker, place()) && (bump.amount() <= 0 || holds(bumpMarker, amount()));
     }
 
     private static boolean holds(Path file, byte[] content) throws IOException {
@@ -102,6 +102,15 @@ final class ForcedStart {
     /** Returns true if the node must serve no client, and must be stopped for {@link #bump} once it is ready. */
     boolean mustBump() {
         return state == State.FORCE_AND_BUMP;
+    }
+
+    /** Runs a task when the node is ready for its next step: to serve, or to be stopped for {@link #bump}. */
+    void whenReady(RunningNode node, Runnable task) {
+        if (mustBump()) {
+            bump.whenPossible(node, task);
+        } else {
+            node.whenReady(task);
+        }
     }
 
     /** Records a start. A forced start that still needs its bump is not recorded, so that a crash repeats it. */

@@ -160,9 +160,13 @@ final class NodeAssembly {
             Providers providers,
             Embedding embedding,
             @Nullable AutoRepair repair) {
+        boolean isRecovered = new ForcedBump(options, settings, providers).needsEntry();
         NodeAssembly assembly = new NodeAssembly(options, settings, providers, embedding, repair);
         try {
             assembly.requireSound();
+            if (isRecovered) {
+                assembly.node.markRecovered();
+            }
             assembly.node.start();
             assembly.serveMetrics();
             if (embedding instanceof OwnProcess) {

@@ -139,7 +139,7 @@ public final class NodeProcess {
                 signal.install();
                 forced.started();
                 Duration delay = settings.node().duration("shutdown-delay");
-                ending = serve(node, signal, delay, repair == null ? null : repair.state, forced.mustBump());
+                ending = serve(node, signal, delay, repair == null ? null : repair.state, forced);
                 if (ending == Ending.SIGNAL || ending == Ending.REMOVED) {
                     return ending == Ending.REMOVED;
                 }
@@ -171,12 +171,13 @@ public final class NodeProcess {
     }
 
     private static Ending serve(
-            RunningNode node, StopSignal signal, Duration delay, @Nullable RepairState repair, boolean mustBump) {
+            RunningNode node, StopSignal signal, Duration delay, @Nullable RepairState repair, ForcedStart forced) {
+        boolean mustBump = forced.mustBump();
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();
         CompletableFuture<String> refused = new CompletableFuture<>();
-        node.whenReady(() -> ready.complete(null));
+        forced.whenReady(node, () -> ready.complete(null));
         node.whenRemoved(() -> removed.complete(null));
         node.node().whenDiverged(diverged::complete);
         node.node().whenRefused(refused::complete);

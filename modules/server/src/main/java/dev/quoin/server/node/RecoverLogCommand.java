@@ -13,6 +13,7 @@ import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.peer.PeerTransportContext;
 import dev.quoin.core.cluster.KnownCluster;
+import dev.quoin.core.maintenance.RecoveryBump;
 import dev.quoin.core.peer.MembersRpc;
 import dev.quoin.server.auth.Authenticators;
 import dev.quoin.server.config.HelpWanted;
@@ -25,6 +26,8 @@ import dev.quoin.server.metrics.PrometheusMeters;
 import dev.quoin.server.plugin.PluginCatalog;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -46,7 +49,8 @@ public final class RecoverLogCommand implements LogRecovery {
     private static final String FROM = "--from";
     private static final int MAX_MESSAGE_BYTES = 2 << 20;
     private static final String HELP = """
-            Usage: quoin recover-log [--dry-run] [--from=ID] [--old-log-disabled] [the flags or --config-file of any member]
+            Usage: quoin recover-log [--dry-run] [--from=ID] [--old-log-disabled] [--keep-revision]
+                                     [the flags or --config-file of any member]
 
             Starts a new shared log from the most advanced member, after the old log has lost records.
             First restart all members on an empty log, and leave them running. The command reaches them
@@ -55,6 +59,7 @@ public final class RecoverLogCommand implements LogRecovery {
               --dry-run            compare the members, and change nothing
               --from=ID            keep this member's state, although others have forked or are unreachable
               --old-log-disabled   confirm that unreachable members can no longer use the old log
+              --keep-revision      keep the revision and the history; watches may then skip events
             """;
 
     private final PeerTransport peers;
@@ -62,10 +67,18 @@ public final class RecoverLogCommand implements LogRecovery {
     private final long source;
     private final boolean dryRun;
     private final boolean oldLogDisabled;
+    private final boolean keepsRevision;
+    private final long recoveryId = new SecureRandom().nextLong();
     private final Map<Long, List<String>> urls = new TreeMap<>(Long::compareUnsigned);
 
     private RecoverLogCommand(
-            PeerTransport peers, PrintStream out, long source, boolean dryRun, boolean oldLogDisabled) {
+            PeerTransport peers,
+            PrintStream out,
+            long source,
+            boolean dryRun,
+            boolean oldLogDisabled,
+            boolean keepsRevision) {
+        this.keepsRevision = keepsRevision;
         this.peers = peers;
         this.out = out;
         this.source = source;
@@ -79,6 +92,7 @@ public final class RecoverLogCommand implements LogRecovery {
         List<String> flags = new ArrayList<>(arguments);
         boolean dryRun = flags.remove("--dry-run");
         boolean oldLogDisabled = flags.remove("--old-log-disabled");
+        boolean keepsRevision = flags.remove("--keep-revision");
         long source = takeSource(flags);
         Settings settings = StartSettings.read(flags, variables, plugins);
         if (settings.help() != HelpWanted.NONE) {
@@ -106,7 +120,8 @@ public final class RecoverLogCommand implements LogRecovery {
                                         List.of(),
                                         authenticator,
                                         MAX_MESSAGE_BYTES))) {
-            RecoverLogCommand command = new RecoverLogCommand(peers, out, source, dryRun, oldLogDisabled);
+            RecoverLogCommand command =
+                    new RecoverLogCommand(peers, out, source, dryRun, oldLogDisabled, keepsRevision);
             command.findMembers(options, settings.text("initial-cluster") != null);
             providers.consensus().recoverLog(command);
         }
@@ -210,6 +225,25 @@ public final class RecoverLogCommand implements LogRecovery {
             }
         }
         throw failure;
+    }
+
+    @Override
+    public void announceLoss(long member) {
+        if (keepsRevision) {
+            return;
+        }
+        try {
+            call(
+                    member,
+                    RecoveryBump.RPC,
+                    ByteBuffer.allocate(Long.BYTES).putLong(recoveryId).array());
+        } catch (ClusterException e) {
+            if (e.reason() == Reason.UNSUPPORTED) {
+                throw new ClusterException(
+                        Reason.REJECTED, "it cannot raise the revision: upgrade it, or pass --keep-revision", e);
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -108,7 +108,7 @@ class StartDurabilityTest {
                 NodeOptions forced = options("--data-dir=" + data, "--force-new-cluster");
                 open(forced).close();
                 workload.returned(0);
-                // Without a bump amount, no provider is used.
+                // Recording the flag uses no provider.
                 new ForcedStart(forced, new ForcedBump(forced, settings(), null)).beforeNewIdentity();
                 workload.returned(0);
             });

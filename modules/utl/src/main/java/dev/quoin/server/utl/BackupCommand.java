@@ -10,6 +10,7 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.cluster.ClusterHistory;
+import dev.quoin.core.maintenance.ClockRevision;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.tool.ToolArguments;
 import java.io.IOException;
@@ -110,7 +111,7 @@ final class BackupCommand {
 
     private static RestorePlan showPlan(BackupInput input, NewCluster cluster, boolean dryRun) throws IOException {
         RestorePlan plan = input.plan();
-        String bump = checkBump(input, plan, cluster, dryRun);
+        checkBump(input, plan, cluster);
         Checkpoint base = dryRun ? input.readObjects(plan) : plan.bases().getFirst();
         PrintStream out = input.with().out();
         out.println("point: " + plan.point());
@@ -122,42 +123,32 @@ final class BackupCommand {
                             + " the recorded hashes, which backup verify checks");
         }
         out.println("restore every member with: --timeline " + plan.timeline().name() + " --to-index "
-                + plan.point().index() + bump);
+                + plan.point().index());
         return plan;
     }
 
-    /**
-     * Checks that the restored revision exceeds the archived ones, which an earlier restore may have raised. The tool
-     * cannot choose a larger amount by itself, because the archive may change before the next member is restored.
-     *
-     * @return the flag that all members need in addition, with a leading space, or an empty string
-     */
-    private static String checkBump(BackupInput input, RestorePlan plan, NewCluster cluster, boolean dryRun)
-            throws IOException {
+    /** Checks that the restored revision will exceed the archived ones, which an earlier recovery may have raised. */
+    private static void checkBump(BackupInput input, RestorePlan plan, NewCluster cluster) throws IOException {
         long amount = cluster.bumpRevision();
         if (amount == 0) {
-            return "";
+            return;
         }
-        long needed = plan.sufficientBump(
-                input.allRanges(),
-                cluster.identity().clusterId(),
-                cluster.founders().members().size(),
-                amount,
-                BumpFlags.DEFAULT);
-        if (needed == amount) {
-            return "";
+        // Some members of the restored cluster may already run while the last one is restored.
+        long restored = plan.clusterId(cluster.identity().clusterId(), amount);
+        long highest = input.allRanges().stream()
+                .filter(range ->
+                        amount == ClockRevision.AMOUNT || range.timeline().clusterId() != restored)
+                .mapToLong(range -> range.end().revision())
+                .max()
+                .orElse(0);
+        if (amount == ClockRevision.AMOUNT) {
+            BumpFlags.awaitClock(highest);
+        } else if (plan.point().revision() + amount <= highest) {
+            input.with()
+                    .messages()
+                    .println("Warning: a bump of " + amount + " does not exceed the archived revision " + highest
+                            + ", so clients could miss events: restore every member without --" + BumpFlags.BUMP);
         }
-        String flag = " --" + BumpFlags.BUMP + " " + needed;
-        String problem = "a bump of " + amount + " does not exceed the archived revisions, so clients could miss"
-                + " events: restore every member with" + flag;
-        if (!BumpFlags.isDefault(input.given())) {
-            input.with().messages().println("Warning: " + problem);
-            return "";
-        }
-        if (!dryRun) {
-            throw new IOException(problem + ", or with --" + BumpFlags.BUMP + " 0 to keep the history in a copy");
-        }
-        return flag;
     }
 
     private static void create(BackupInput input, RestorePlan plan, NewCluster cluster, NewMember member)

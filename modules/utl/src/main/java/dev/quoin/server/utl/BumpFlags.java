@@ -2,8 +2,14 @@ package dev.quoin.server.utl;
 
 import dev.quoin.cli.command.ExitException;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.core.maintenance.ClockRevision;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /**
  * The flags with which a restore raises the revision and marks the history as compacted. Without a bump, revisions
@@ -15,11 +21,8 @@ record BumpFlags(boolean likeEtcdutl) {
     static final String BUMP = "bump-revision";
     private static final String MARK = "mark-compacted";
 
-    /**
-     * The default amount. It is a constant because members restore at different times and must get the same revision.
-     * It equals the amount that operators usually pass to etcdutl, so members that were restored in that way fit.
-     */
-    static final long DEFAULT = 1_000_000_000;
+    /** The clocks of two machines may differ by this much. */
+    private static final Duration MAX_CLOCK_WAIT = Duration.ofMinutes(1);
 
     /** Leaves half of the positive range for the revision itself and for later writes. */
     private static final long MAX = Long.MAX_VALUE / 2;
@@ -28,22 +31,24 @@ record BumpFlags(boolean likeEtcdutl) {
 
     Flag[] flags() {
         return new Flag[] {
-            likeEtcdutl
-                    ? Flag.number(BUMP, 0, "the amount to add to the revision")
-                    : Flag.number(BUMP, DEFAULT, "the amount to add to the revision; 0 keeps the history"),
+            Flag.number(
+                    BUMP,
+                    0,
+                    likeEtcdutl
+                            ? "the amount to add to the revision"
+                            : "the amount to add to the revision; 0 keeps the history; if not given, the cluster"
+                                    + " chooses a revision that it has never used"),
             Flag.toggle(
                     MARK, "marks all history as compacted; " + (likeEtcdutl ? "needs --" + BUMP : "implied by a bump"))
         };
     }
 
-    /** Returns true if the user has left the amount to the tool. */
-    static boolean isDefault(ToolArguments given) {
-        return !isGiven(given, BUMP) && (!isGiven(given, MARK) || given.on(MARK));
-    }
-
-    /** Returns the amount to add to the revision. */
+    /** Returns the amount to add to the revision, or {@link ClockRevision#AMOUNT}. */
     long read(ToolArguments given) {
-        long amount = isGiven(given, BUMP) || isDefault(given) ? given.number(BUMP) : 0;
+        if (!likeEtcdutl && !isGiven(given, BUMP) && (!isGiven(given, MARK) || given.on(MARK))) {
+            return ClockRevision.AMOUNT;
+        }
+        long amount = given.number(BUMP);
         if (amount < 0 || amount > MAX) {
             throw new UsageException("invalid value \"" + amount + "\" for --" + BUMP + ": "
                     + (amount < 0 ? "must not be negative" : "must not exceed " + MAX));
@@ -52,6 +57,24 @@ record BumpFlags(boolean likeEtcdutl) {
             throw ExitException.badArguments("--mark-compacted required if --revision-bump > 0");
         }
         return amount;
+    }
+
+    /** Waits briefly until a bump to the clock exceeds a revision that was issued, or else fails. */
+    static void awaitClock(long issued) throws IOException {
+        Instant now = Instant.now();
+        Duration wait = ClockRevision.untilAbove(issued, now.toEpochMilli());
+        if (wait.compareTo(MAX_CLOCK_WAIT) > 0) {
+            throw new IOException("a restored cluster takes its revision from the clock, which shows "
+                    + now.truncatedTo(ChronoUnit.SECONDS) + " and passes the used revision " + issued + " only at "
+                    + now.plus(wait).truncatedTo(ChronoUnit.SECONDS) + ": set the time, or pass a --" + BUMP
+                    + " that exceeds the number of lost revisions");
+        }
+        try {
+            Thread.sleep(wait);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the clock");
+        }
     }
 
     private static boolean isGiven(ToolArguments given, String flag) {

@@ -9,6 +9,7 @@ import dev.quoin.backup.restore.RestoredStore;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.core.etcdformat.Restored;
+import dev.quoin.core.maintenance.ClockRevision;
 import dev.quoin.server.config.DefaultDataDirectory;
 import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.UrlEquality;
@@ -16,6 +17,7 @@ import dev.quoin.server.config.Urls;
 import dev.quoin.server.plugin.Kind;
 import dev.quoin.server.plugin.PluginCatalog;
 import dev.quoin.server.tool.ToolArguments;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -23,7 +25,7 @@ import java.util.Objects;
 /**
  * The flags that describe a restored cluster and one of its members. They match etcdutl's.
  *
- * @param bumpRevision the amount to add to the revision
+ * @param bumpRevision the amount to add to the revision, or {@link ClockRevision#AMOUNT}
  */
 record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir, long bumpRevision) {
     static Flag[] flags() {
@@ -61,7 +63,12 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
     }
 
     /** Completes a restored state for the engine that the flags select, and returns the seed of its log. */
-    LogSeed seed(StorageBackend store, PluginCatalog plugins, ToolArguments given) {
+    LogSeed seed(StorageBackend store, PluginCatalog plugins, ToolArguments given) throws IOException {
+        if (bumpRevision == ClockRevision.AMOUNT) {
+            RestoredStore restored = new RestoredStore(store);
+            BumpFlags.awaitClock(restored.revision());
+            restored.markRecovered();
+        }
         ConsensusProvider engine = plugins.choose(Kind.CONSENSUS, ConsensusProvider.class, given.text("consensus"));
         return Restored.seed(store, founders(), engine.capabilities().contains(ConsensusCapability.LOG_ELSEWHERE));
     }
@@ -70,7 +77,10 @@ record NewCluster(InitialMembers founders, MemberIdentity identity, Path dataDir
     void warnOfStaleCaches(StorageBackend store, PrintStream messages) {
         if (bumpRevision == 0 && new RestoredStore(store).holdsKubernetes()) {
             messages.println("Warning: this is Kubernetes data, and its clients may have cached later revisions;"
-                    + " restore with --bump-revision 1000000000 --mark-compacted to invalidate their caches");
+                    + " to invalidate their caches, restore "
+                    + (ExitStyle.isEtcds()
+                            ? "with --bump-revision 1000000000 --mark-compacted"
+                            : "without --bump-revision"));
         }
     }
 }

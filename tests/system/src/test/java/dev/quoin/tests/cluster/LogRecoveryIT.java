@@ -1,6 +1,7 @@
 package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
@@ -22,8 +23,9 @@ class LogRecoveryIT {
             Member ahead = members.all().getLast();
             behind.stop();
             Eventually.until("the other member serves", ahead::readsLinearizably);
+            long lastSeen;
             try (MemberClient client = ahead.client()) {
-                client.put("key", "last");
+                lastSeen = client.put("key", "last");
             }
             ahead.stop();
 
@@ -44,6 +46,10 @@ class LogRecoveryIT {
             behind.awaitReady();
             try (MemberClient client = behind.client()) {
                 assertThat(client.get("key", false)).isEqualTo("last");
+                long raised = client.revision();
+                assertThat(raised).isGreaterThan(lastSeen);
+                assertThatThrownBy(() -> client.hash(lastSeen)).hasMessageContaining("compacted");
+                members.requireEqualHashes(raised);
             }
         }
     }

@@ -114,7 +114,7 @@ class MixedRestoreIT {
                     .isPositive();
 
             members.all().forEach(Member::kill);
-            for (Member member : others) {
+            for (Member member : members.all()) {
                 member.wipe();
                 restoreWith(snapshot, member, List.of("--bump-revision=1000000000", "--mark-compacted"));
             }

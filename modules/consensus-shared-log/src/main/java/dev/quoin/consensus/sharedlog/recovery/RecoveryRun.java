@@ -46,6 +46,9 @@ public final class RecoveryRun {
             tool.print("dry run: the cluster would continue from member " + source.name());
             return;
         }
+        if (!hasLog(source)) {
+            reports.forEach(this::announceLoss);
+        }
         waiting.forEach(this::unbind);
         if (!hasLog(source)) {
             move(source, 0, 0);
@@ -163,6 +166,15 @@ public final class RecoveryRun {
             move(member, source.position(), source.sum());
         }
         tool.print("member " + member.name() + " joins the new log");
+    }
+
+    /** Even if all members agree, a crash may have undone a write that one of them had acknowledged. */
+    private void announceLoss(MemberReport member) {
+        try {
+            tool.announceLoss(member.id());
+        } catch (ClusterException e) {
+            throw cannotMove(member, e);
+        }
     }
 
     /** A member that stayed bound to the old log could serve from it beside the new one. */

@@ -1,6 +1,5 @@
 package dev.quoin.core.auth.identity;
 
-import java.util.function.LongSupplier;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.transport.Call;
@@ -16,6 +15,7 @@ import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.method.MethodKind;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

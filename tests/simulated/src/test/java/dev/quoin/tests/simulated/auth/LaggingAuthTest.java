@@ -1,6 +1,5 @@
 package dev.quoin.tests.simulated.auth;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -19,6 +18,7 @@ import dev.quoin.protocol.rpc.MemberPromoteRequest;
 import dev.quoin.protocol.rpc.MemberUpdateRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
+import java.time.Duration;
 import java.util.AbstractMap;
 import java.util.Map;
 import java.util.Set;

@@ -121,7 +121,9 @@ class ReleasedDataIT {
         NodeSpec spec = NodeSpec.of(today, data).without("--initial-cluster");
         if (name.equals(FixtureWriter.MEMBER)) {
             // The archived member belongs to a cluster whose other members are not running, so force a new cluster.
-            return spec.flag("--name", name).flag("--force-new-cluster", "true");
+            return spec.flag("--name", name)
+                    .flag("--force-new-cluster", "true")
+                    .flag("--force-new-cluster-bump-amount", "0");
         }
         spec.flag("--backend", name.replace(FixtureWriter.ENCRYPTED, ""));
         return name.endsWith(FixtureWriter.ENCRYPTED)
