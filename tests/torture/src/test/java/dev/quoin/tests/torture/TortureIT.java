@@ -78,6 +78,17 @@ class TortureIT {
     }
 
     @Test
+    @Tag("gate")
+    void clientsOutliveChainedRecoveries() {
+        CommandResult result = torture("--drills recovery-chain --members 1 --tls --duration 0s --traffic keys"
+                + " --rate 100 --flag backup-interval=100ms --flag bcrypt-cost=4 --seed 1");
+
+        assertThat(result.expectSuccess().text())
+                .contains("chained restores", "chained forced starts", "no violation")
+                .contains("watches canceled after a recovery", "tokens refused after a recovery");
+    }
+
+    @Test
     void membersServeIfOnlyOneOfEachPairCanDial() {
         assumeTrue(Sandbox.isSupported() && Network.isSupported(), "requires root");
 

@@ -109,6 +109,11 @@ public final class Incarnation {
         return open(method, client);
     }
 
+    /** Opens a bidirectional stream with a caller's token. */
+    public ApiStream open(EtcdMethods method, String token) {
+        return as(token, client).open(method);
+    }
+
     /** Opens a bidirectional stream on a connection from {@link #connect}. */
     public ApiStream open(EtcdMethods method, ApiClient connection) {
         return asRoot(client, token -> as(token, connection).open(method));

@@ -7,6 +7,8 @@ import dev.quoin.protocol.rpc.PutRequest;
 import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RangeResponse;
+import dev.quoin.protocol.rpc.SnapshotRequest;
+import dev.quoin.protocol.rpc.SnapshotResponse;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Metrics;
 import dev.quoin.tests.harness.Node;
@@ -21,9 +23,12 @@ import io.grpc.StatusRuntimeException;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -331,6 +336,22 @@ public final class Member {
     /** Deletes the data directory, so that a power loss cannot bring it back. */
     public void wipe() {
         Shell.run("rm -rf \"$1\" && sync \"$(dirname \"$1\")\"", dataDirectory());
+    }
+
+    /** Saves a snapshot of the running member. */
+    public void saveSnapshot(Path file) {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (SnapshotResponse chunk : process()
+                    .orElseThrow()
+                    .collect(
+                            EtcdMethods.MAINTENANCE_SNAPSHOT,
+                            SnapshotRequest.getDefaultInstance(),
+                            SnapshotResponse.class)) {
+                chunk.getBlob().writeTo(out);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Pauses the process, and copies the data directory to a path that does not exist yet. */

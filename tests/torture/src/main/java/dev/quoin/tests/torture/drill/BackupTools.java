@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 final class BackupTools {
     private static final Pattern REVISION = Pattern.compile("point: .*\\(revision (\\d+)");
     private static final Pattern FLAGS = Pattern.compile("--timeline[ =](\\S+) --to-index[ =](\\d+)");
+    private static final Pattern CHOICE = Pattern.compile("--timeline=\\S+");
     private static final Pattern ROW = Pattern.compile("(\\w+-[0-9a-f]{16}-[0-9a-f]{8}).*?[ |](\\d+)-(\\d+)[ |]");
 
     private final Setup setup;
@@ -45,9 +46,21 @@ final class BackupTools {
 
     /** Returns the point that a dry run of the default restore reports, or empty if the dry run fails. */
     Optional<Point> dryRun() {
-        CommandResult result = backup(
-                "restore",
-                List.of("--dry-run", "--data-dir=" + setup.directory().resolve("dry-run")));
+        return dryRun(List.of());
+    }
+
+    /** Like {@link #dryRun()}, but follows the last of the commands that the tool prints for several histories. */
+    Optional<Point> dryRunOfNewest() {
+        return dryRun().or(() -> CHOICE.matcher(lastErrors)
+                .results()
+                .reduce((_, later) -> later)
+                .flatMap(choice -> dryRun(List.of(choice.group()))));
+    }
+
+    private Optional<Point> dryRun(List<String> selection) {
+        List<String> arguments = new ArrayList<>(selection);
+        arguments.addAll(List.of("--dry-run", "--data-dir=" + setup.directory().resolve("dry-run")));
+        CommandResult result = backup("restore", arguments);
         if (result.exitCode() != 0) {
             return Optional.empty();
         }
@@ -105,10 +118,14 @@ final class BackupTools {
 
     /** Runs a {@code backup} command with the archive's URL and the members' current keys. */
     CommandResult backup(String command, List<String> arguments) {
+        return run(backupWords(command, arguments));
+    }
+
+    List<String> backupWords(String command, List<String> arguments) {
         List<String> words = new ArrayList<>(List.of("backup", command, "--backup-url=" + archive.url()));
         cluster.keyFile().ifPresent(file -> words.add("--backup-key-file=" + file));
         words.addAll(arguments);
-        return run(words);
+        return words;
     }
 
     CommandResult run(List<String> arguments) {

@@ -93,6 +93,24 @@ final class Client {
         journal.sleep(Duration.ZERO);
     }
 
+    /** Adds a user with a password and the role {@code root}. */
+    void addAdministrator(Member member, String name, String password) {
+        AuthUserAddRequest add = AuthUserAddRequest.newBuilder()
+                .setName(name)
+                .setPassword(password)
+                .build();
+        AuthUserGrantRoleRequest grant = AuthUserGrantRoleRequest.newBuilder()
+                .setUser(name)
+                .setRole("root")
+                .build();
+        var _ = insist(
+                () -> {
+                    var _ = call(member, EtcdMethods.AUTH_USER_ADD, add, Message.class);
+                    return call(member, EtcdMethods.AUTH_USER_GRANT_ROLE, grant, Message.class);
+                },
+                "cannot add the user " + name);
+    }
+
     /** Repeats a request until it succeeds, and reports a violation if the bound expires. */
     <T> T insist(Supplier<Optional<T>> request, String violation) {
         Optional<T> response = poll(request, bound);

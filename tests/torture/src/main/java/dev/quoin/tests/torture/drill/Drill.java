@@ -14,7 +14,8 @@ public enum Drill {
     RESTORE,
     PARTIAL_RESTORE,
     VOLUME_LOSS,
-    CLONE;
+    CLONE,
+    RECOVERY_CHAIN;
 
     @Override
     public String toString() {

@@ -81,6 +81,7 @@ public final class Episode {
                 case PARTIAL_RESTORE -> () -> destroy().restoreAllButOne();
                 case VOLUME_LOSS -> () -> destroy().restartEmpty();
                 case CLONE -> () -> destroy().startClone();
+                case RECOVERY_CHAIN -> () -> chainRecoveries(seed.split());
             };
             steps.run();
         }
@@ -92,6 +93,13 @@ public final class Episode {
             var _ = audit.requireCurrent();
         }
         finish();
+    }
+
+    private void chainRecoveries(SplittableRandom seed) {
+        endTraffic();
+        traffic.stopObserving();
+        new RecoveryChain(setup, cluster, tools, audit, client, journal, seed).run();
+        cluster.members().forEach(Member::kill);
     }
 
     private void survive(Runnable damage) {

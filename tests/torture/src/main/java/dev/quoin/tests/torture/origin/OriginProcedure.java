@@ -1,8 +1,5 @@
 package dev.quoin.tests.torture.origin;
 
-import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.rpc.SnapshotRequest;
-import dev.quoin.protocol.rpc.SnapshotResponse;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.torture.cluster.Cluster;
 import dev.quoin.tests.torture.cluster.Incarnation;
@@ -14,10 +11,6 @@ import dev.quoin.tests.torture.machine.Shell;
 import dev.quoin.tests.torture.traffic.Health;
 import dev.quoin.tests.torture.traffic.Traffic;
 import dev.quoin.tests.torture.traffic.Workload;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,10 +98,12 @@ public final class OriginProcedure {
         }
     }
 
-    /** The survivor has every acknowledged write, so the reference store stays valid. */
+    /** The survivor has every acknowledged write, and no key that could expire before the new revision is known. */
     private void force() {
         traffic.close();
+        health.requireIdle();
         health.requireConverged();
+        traffic.stopObserving();
         Member survivor = cluster.members().getFirst();
         journal.event("forcing a new cluster on " + survivor);
         cluster.loseAllBut(survivor);
@@ -116,6 +111,7 @@ public final class OriginProcedure {
         survivor.flag("--force-new-cluster", "true");
         survivor.start();
         survivor.removeFlag("--force-new-cluster");
+        traffic.continueAfterRestore(awaitRevision(survivor));
         health.requireRecovered("after --force-new-cluster");
         startTraffic.run();
         grow();
@@ -128,7 +124,7 @@ public final class OriginProcedure {
         health.requireConverged();
         traffic.stopObserving();
         Path snapshot = cluster.directory().resolve("origin.db");
-        save(cluster.members().getFirst().process().orElseThrow(), snapshot);
+        cluster.members().getFirst().saveSnapshot(snapshot);
         journal.event("restoring all members from a snapshot of revision " + traffic.revision());
         cluster.members().forEach(Member::kill);
         for (Member member : cluster.members()) {
@@ -153,18 +149,7 @@ public final class OriginProcedure {
                     return revision.get() > 0;
                 },
                 1,
-                () -> member + " does not serve after its restore");
+                () -> member + " does not serve after its recovery");
         return revision.get();
-    }
-
-    private static void save(Incarnation process, Path file) {
-        try (OutputStream out = Files.newOutputStream(file)) {
-            for (SnapshotResponse chunk : process.collect(
-                    EtcdMethods.MAINTENANCE_SNAPSHOT, SnapshotRequest.getDefaultInstance(), SnapshotResponse.class)) {
-                chunk.getBlob().writeTo(out);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }
