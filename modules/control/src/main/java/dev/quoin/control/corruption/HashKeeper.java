@@ -9,11 +9,9 @@ import dev.quoin.core.store.Orphans;
 import dev.quoin.core.store.ScanChecksum;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -39,9 +37,7 @@ public final class HashKeeper implements AutoCloseable {
     private final Host host;
     private final Agent agent;
     private final Consumer<KeyHash.Result> compactions;
-    private final Map<HashPoint, HashReply> known = new LinkedHashMap<>();
-    /** The known hashes that were taken while the store had {@link Orphans}. */
-    private final Set<HashPoint> incomparable = new HashSet<>();
+    private final Map<HashPoint, Known> known = new LinkedHashMap<>();
     /** The last generation that was found without orphans. Confined to the agent. */
     private int withoutOrphans = -1;
 
@@ -55,6 +51,14 @@ public final class HashKeeper implements AutoCloseable {
     private volatile int generation;
 
     private volatile boolean closed;
+
+    /**
+     * A computed hash.
+     *
+     * @param hasOrphans true if the store had {@link Orphans}, so that the hash may differ from that of any healthy
+     *     peer
+     */
+    private record Known(KeyHash.Result result, boolean hasOrphans) {}
 
     /** Starts the thread. */
     public HashKeeper(Host host, Store store) {
@@ -141,9 +145,9 @@ public final class HashKeeper implements AutoCloseable {
         if (isPresent && host.clock().nanoTime() - lastEndedAt > IDLE_EXPIRY_NANOS + lastNanos) {
             known.remove(point);
         }
-        HashReply existing = known.get(point);
+        Known existing = known.get(point);
         if (existing != null) {
-            return existing;
+            return new HashReply(HashReply.State.KNOWN, existing.result().hash());
         }
         if (point.equals(computing)) {
             return HashReply.PENDING;
@@ -161,10 +165,14 @@ public final class HashKeeper implements AutoCloseable {
         return HashReply.PENDING;
     }
 
-    /** Returns the status of this member's hash in a round. Discards the round if that hash proves nothing. */
-    HashReply ownHash(HashRound round) {
+    /** Returns the status of this member's hash in a round, and tells the round which differences prove nothing. */
+    synchronized HashReply ownHash(HashRound round) {
         HashReply own = query(round.point());
-        if (own.state() == HashReply.State.KNOWN && !isComparable(round.point())) {
+        Known found = known.get(round.point());
+        if (found != null && found.result().isAmbiguous()) {
+            round.markAmbiguous(own.hash());
+        }
+        if (found != null && found.hasOrphans()) {
             LOG.warn("skipping the comparison of hashes, because the store has versions that an earlier release left"
                     + " behind; compact at the current revision to remove them");
             round.discard();
@@ -174,12 +182,13 @@ public final class HashKeeper implements AutoCloseable {
 
     /** Returns false if a known hash may differ from that of a healthy peer. */
     private synchronized boolean isComparable(HashPoint point) {
-        return !incomparable.contains(point);
+        Known found = known.get(point);
+        return found == null || !found.hasOrphans();
     }
 
     /** Returns true if a recent hash of the store proves nothing, because the store had orphans. */
     synchronized boolean hasIncomparableHash() {
-        return !incomparable.isEmpty();
+        return known.values().stream().anyMatch(Known::hasOrphans);
     }
 
     Host host() {
@@ -210,9 +219,7 @@ public final class HashKeeper implements AutoCloseable {
         boolean hasOrphans = false;
         try (StoreView view = opened) {
             boolean isReady = !point.isScan() || view.compactedDone() >= point.compacted();
-            if (compaction && !KeyHash.isUnique(view, point.revision())) {
-                skipCompaction();
-            } else if (view.compacted() == point.compacted() && isReady && !closed) {
+            if (view.compacted() == point.compacted() && isReady && !closed) {
                 BooleanSupplier stop = () -> closed || generation != state;
                 if (!point.isScan() && withoutOrphans != state) {
                     hasOrphans = Orphans.exist(view, stop);
@@ -220,7 +227,10 @@ public final class HashKeeper implements AutoCloseable {
                 }
                 hash = point.isScan()
                         ? new KeyHash.Result(
-                                ScanChecksum.of(view, point.revision(), stop), point.revision(), point.compacted())
+                                ScanChecksum.of(view, point.revision(), stop),
+                                point.revision(),
+                                point.compacted(),
+                                false)
                         : KeyHash.of(view, point.revision(), stop);
             }
         } catch (KeyHash.Interrupted e) {
@@ -241,7 +251,7 @@ public final class HashKeeper implements AutoCloseable {
         lastNanos = nanos;
         lastEndedAt = host.clock().nanoTime();
         if (hash != null && generation == state) {
-            known.put(point, new HashReply(HashReply.State.KNOWN, hash.hash()));
+            known.put(point, new Known(hash, hasOrphans));
             if (point.isScan()) {
                 // If this scan has found damage, a hash from before it would not show that damage.
                 known.remove(new HashPoint(point.revision(), point.compacted()));
@@ -252,12 +262,6 @@ public final class HashKeeper implements AutoCloseable {
             }
             if (known.size() > KEPT) {
                 known.remove(known.keySet().iterator().next());
-            }
-            incomparable.retainAll(known.keySet());
-            if (hasOrphans) {
-                incomparable.add(point);
-            } else {
-                incomparable.remove(point);
             }
         }
     }

@@ -23,7 +23,12 @@ record HashReply(State state, int hash) {
         /** The member has compacted past the requested point. */
         GONE(2),
         /** The member did not respond. This state is only assigned locally, and is never sent to a peer. */
-        SILENT(3);
+        SILENT(3),
+        /**
+         * An etcd member has returned a hash. {@link HashRound} decides whether it counts as {@code KNOWN}. This state
+         * is never sent to a peer either.
+         */
+        FROM_ETCD(4);
 
         private final byte code;
 

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One round of hash comparison. Polls each peer for its hash at one {@link HashPoint}, until the peer returns the hash,
  * has compacted past that point, or has failed repeatedly. Thread-safe.
+ *
+ * <p>If this member's hash is {@linkplain dev.quoin.core.store.KeyHash.Result#isAmbiguous ambiguous}, an etcd member's
+ * hash counts only if a Quoin member has the same. Quoin members have only one hash at each point, so theirs always
+ * count.
  */
 final class HashRound {
     private static final int MAX_FAILURES = 5;
@@ -32,6 +36,8 @@ final class HashRound {
     private final Map<Long, Integer> appliedBits = new HashMap<>();
 
     private boolean isDiscarded;
+    /** This member's hash if it is ambiguous, or null. */
+    private @Nullable Integer ambiguousHash;
 
     private record Progress(long matchIndex, long sinceNanos) {}
 
@@ -84,7 +90,7 @@ final class HashRound {
     private synchronized void onResponse(long id, HashReply reply) {
         inFlight.remove(id);
         switch (reply.state()) {
-            case KNOWN, GONE -> replies.put(id, isDiscarded ? HashReply.SILENT : reply);
+            case KNOWN, FROM_ETCD, GONE -> replies.put(id, isDiscarded ? HashReply.SILENT : reply);
             case PENDING -> {
                 failures.remove(id);
                 appliedBits.put(id, reply.hash());
@@ -101,6 +107,11 @@ final class HashRound {
     synchronized void discard() {
         isDiscarded = true;
         others.keySet().forEach(id -> replies.put(id, HashReply.SILENT));
+    }
+
+    /** Records that this member's hash is ambiguous. Must precede any use of the responses. */
+    synchronized void markAmbiguous(int ownHash) {
+        ambiguousHash = ownHash;
     }
 
     /** Treats a peer as silent, unless it has responded. */
@@ -158,7 +169,9 @@ final class HashRound {
 
     /** Returns true if a peer has no hash, although it responds. */
     private boolean missedRunningMember() {
-        return !isOver() || replies.values().stream().anyMatch(reply -> reply.state() == State.GONE);
+        return !isOver()
+                || replies().values().stream()
+                        .anyMatch(reply -> reply.state() == State.GONE || reply.state() == State.FROM_ETCD);
     }
 
     /** Returns the IDs of the peers. */
@@ -171,9 +184,19 @@ final class HashRound {
         return others.getOrDefault(member, List.of());
     }
 
-    /** Returns the final responses received so far. */
+    /** Returns the final responses received so far. An etcd member's hash is {@code KNOWN} if it counts. */
     synchronized Map<Long, HashReply> replies() {
-        return Map.copyOf(replies);
+        Map<Long, HashReply> judged = new HashMap<>(replies);
+        judged.replaceAll((_, reply) -> reply.state() == State.FROM_ETCD && counts(reply.hash())
+                ? new HashReply(State.KNOWN, reply.hash())
+                : reply);
+        return judged;
+    }
+
+    private boolean counts(int etcdHash) {
+        return ambiguousHash == null
+                || ambiguousHash == etcdHash
+                || replies.containsValue(new HashReply(State.KNOWN, etcdHash));
     }
 
     /** Returns the result so far, given this member's own hash. */
@@ -186,7 +209,7 @@ final class HashRound {
     synchronized Map<Long, Integer> hashes(long ownId, int ownHash) {
         Map<Long, Integer> hashes = new HashMap<>();
         hashes.put(ownId, ownHash);
-        replies.forEach((id, reply) -> {
+        replies().forEach((id, reply) -> {
             if (reply.state() == State.KNOWN) {
                 hashes.put(id, reply.hash());
             }

@@ -158,6 +158,7 @@ public final class InitialCheck {
         return switch (state) {
             case KNOWN -> "found different hash values from remote peer";
             case GONE -> "cannot compare hash with remote peer: it has compacted further";
+            case FROM_ETCD -> "cannot compare hash with remote peer: it runs etcd, and the store has no keys";
             case SILENT -> "cannot compare hash with remote peer: it does not respond";
             case PENDING -> "cannot compare hash with remote peer: it is behind, or takes too long";
         };

@@ -7,9 +7,12 @@ import dev.quoin.api.storage.ReadView;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendContext;
 import dev.quoin.control.corruption.HashReply.State;
+import dev.quoin.core.store.HashCache;
+import dev.quoin.core.store.KeyHash;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreTxn;
+import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
 import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
@@ -29,7 +32,8 @@ class HashKeeperTest {
     private int rowsRead;
     private long index;
     private final Store store = Store.open(observed());
-    private final HashKeeper hashes = new HashKeeper(host, store);
+    private final HashCache cache = new HashCache();
+    private final HashKeeper hashes = new HashKeeper(host, store, cache::keep);
 
     @Test
     void returnsHashAfterComputation() {
@@ -69,17 +73,26 @@ class HashKeeperTest {
     }
 
     @Test
-    void takesNoHashForCompactionThatLeavesNoKey() {
-        compact(fill().revision());
-        assertThat(hashes.lastCompaction()).isNotNull();
+    void clientsGetNoCachedHashOfCompactionThatLeavesNoKey() {
+        long first = fill().revision();
+        compact(first);
+        assertThat(clientHash().compacted()).isNegative();
         StoreTxn txn = store.begin();
         txn.delete(KeyRange.ofPrefix("key".getBytes(UTF_8)), key -> {});
         txn.endRequest();
         store.commit(txn, ++index);
+        assertThat(clientHash().isAmbiguous()).isTrue();
 
         compact(store.revision());
 
-        assertThat(hashes.lastCompaction()).isNull();
+        assertThat(hashes.lastCompaction()).isEqualTo(new HashPoint(store.revision(), first));
+        assertThat(clientHash().compacted()).isEqualTo(store.revision());
+    }
+
+    private KeyHash.Result clientHash() {
+        try (StoreView view = store.openView()) {
+            return cache.of(view, view.revision(), () -> false);
+        }
     }
 
     private void compact(long revision) {

@@ -39,9 +39,9 @@ final class EtcdPeerRpcs {
     private static final int TIMEOUT = 408;
     private static final int REFUSED = 412;
 
-    private static final byte KNOWN = 0;
     private static final byte PENDING = 1;
     private static final byte GONE = 2;
+    private static final byte FROM_ETCD = 4;
 
     private EtcdPeerRpcs() {}
 
@@ -211,7 +211,7 @@ final class EtcdPeerRpcs {
         JsonObject reported = JsonParser.parseString(text(ok(response))).getAsJsonObject();
         long existing = number(reported, "compact_revision");
         boolean same = existing == compacted || existing <= 0 && compacted <= 0;
-        return same ? hash(KNOWN, (int) number(reported, "hash")) : hash(GONE, 0);
+        return same ? hash(FROM_ETCD, (int) number(reported, "hash")) : hash(GONE, 0);
     }
 
     private static long number(JsonObject reported, String name) {

@@ -24,7 +24,8 @@ import java.util.function.Consumer;
 
 /**
  * etcd's {@code /members/hashkv} endpoint on the peer port. An etcd leader calls it to compare this member's hash with
- * its own.
+ * its own, and so does a starting etcd member. An {@linkplain KeyHash.Result#isAmbiguous ambiguous} hash is withheld,
+ * because etcd raises an alarm or exits on any difference.
  */
 public final class RevisionHashPage implements PageHandler {
     private static final String CLUSTER = "X-Etcd-Cluster-ID";
@@ -92,6 +93,9 @@ public final class RevisionHashPage implements PageHandler {
         BooleanSupplier stop = () -> readers.isClosing() || clock.nanoTime() - arrived > timeoutNanos;
         try (StoreView view = store.openView()) {
             KeyHash.Result hash = hashes.of(view, revision, stop);
+            if (hash.isAmbiguous()) {
+                return error(EtcdError.COMPACTED);
+            }
             JsonObject header = new JsonObject();
             header.addProperty("revision", view.revision());
             JsonObject json = new JsonObject();
@@ -103,10 +107,14 @@ public final class RevisionHashPage implements PageHandler {
         } catch (KeyHash.Interrupted e) {
             return Page.error(500, (readers.isClosing() ? EtcdError.STOPPED : EtcdError.TIMEOUT).text());
         } catch (RequestException e) {
-            // etcd recognizes the error by this text.
-            return Page.error(400, e.error().text().replace("etcdserver: ", ""));
+            return error(e.error());
         } catch (RuntimeException e) {
             return Page.error(500, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** etcd recognizes the error by its text, and skips this member. */
+    private static Page error(EtcdError error) {
+        return Page.error(400, error.text().replace("etcdserver: ", ""));
     }
 }

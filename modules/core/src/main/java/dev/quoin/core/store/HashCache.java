@@ -40,8 +40,14 @@ public final class HashCache {
         return cached.get(revision);
     }
 
-    /** Caches a hash, to be returned after a compaction at its revision. */
+    /**
+     * Caches a hash, to be returned after a compaction at its revision. An ambiguous hash is not cached, because etcd
+     * then returns another one with the same two revisions.
+     */
     public synchronized void keep(KeyHash.Result result) {
+        if (result.isAmbiguous()) {
+            return;
+        }
         cached.remove(result.revision());
         cached.put(result.revision(), result);
         if (cached.size() > KEPT) {

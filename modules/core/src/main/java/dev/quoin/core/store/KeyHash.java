@@ -79,16 +79,11 @@ public final class KeyHash {
      * @param hash the hash, an unsigned number
      * @param revision the last revision that it covers
      * @param compacted the compacted revision at that time, or -1 if there was none
+     * @param isAmbiguous true if a healthy etcd member may return another hash for the same two revisions. That is so
+     *     if no key is live in a compacted store. etcd then includes the versions that its compaction has not removed
+     *     yet, and the hash that it saves at a compaction omits versions that its other hashes include
      */
-    public record Result(int hash, long revision, long compacted) {}
-
-    /**
-     * Returns false if etcd has two hashes for a revision, so that a comparison proves nothing. That is so if no key is
-     * left in a compacted store: etcd's compaction then omits the versions that its other hashes include.
-     */
-    public static boolean isUnique(StoreView view, long revision) {
-        return view.compacted() <= 0 || !new KeyHash(view, revision, () -> false).hasNoLiveKeys;
-    }
+    public record Result(int hash, long revision, long compacted, boolean isAmbiguous) {}
 
     /**
      * Computes a hash.
@@ -115,7 +110,7 @@ public final class KeyHash {
             // As in etcd, a negative revision hashes no keys.
             CRC32C nothing = new CRC32C();
             nothing.update(BUCKET);
-            return new Result((int) nothing.getValue(), requested, view.compacted());
+            return new Result((int) nothing.getValue(), requested, view.compacted(), false);
         }
         KeyHash hash = new KeyHash(view, view.checkRevision(requested), stop);
         try (SequentialIndex parts = new SequentialIndex(view.scratch())) {
@@ -125,7 +120,7 @@ public final class KeyHash {
             parts.rewind();
             hash.addAll(parts);
         }
-        return new Result(hash.crc.value(), hash.revision, hash.compacted);
+        return new Result(hash.crc.value(), hash.revision, hash.compacted, hash.compacted > 0 && hash.hasNoLiveKeys);
     }
 
     /** Records the CRC and the length of each version, or an empty value if the hash omits the version. */

@@ -181,7 +181,7 @@ class EtcdPeerRpcsTest {
     @Test
     void comparesHashesOnlyAtSameCompactedRevision() {
         servePage(200, "1", "{\"hash\":4294967295,\"compact_revision\":10,\"hash_revision\":20}");
-        assertThat(hash(20, 10)).isEqualTo(new byte[] {0, -1, -1, -1, -1});
+        assertThat(hash(20, 10)).isEqualTo(new byte[] {4, -1, -1, -1, -1});
         assertThat(hash(20, 15)).startsWith(2);
         assertThat(new String(requested.getFirst().body(), US_ASCII)).isEqualTo("{\"revision\":20}");
         servePage(400, "1", "mvcc: required revision has been compacted\n");

@@ -98,6 +98,12 @@ final class Options {
                     "Number of members that run etcd, from QUOIN_PEER_NEWEST_BIN, QUOIN_PEER_BIN or PATH" + DEFAULT)
     int etcdMembers;
 
+    @Option(
+            names = "--delete-all",
+            description = "Deletes all keys and compacts after each round. Members compare hashes every second and at"
+                    + " each start, and etcd members compact slowly.")
+    boolean deleteAll;
+
     @Option(names = "--auth", description = "Enables authentication with passwords, and the traffic users.")
     boolean auth;
 
@@ -401,7 +407,7 @@ final class Options {
         require(
                 auth || !given.hasMatchedOption("--traffic") || !traffic.contains(Workload.USERS),
                 "the traffic users needs --auth");
-        for (String option : List.of("--auth", "--replicas", "--etcd-members")) {
+        for (String option : List.of("--auth", "--replicas", "--etcd-members", "--delete-all")) {
             if (given.hasMatchedOption(option)) {
                 require(log() == Setup.Log.RAFT, option + " needs --log raft");
                 require(!hasDrills() && !etcdValidator, option + " excludes drills and --etcd-validator");

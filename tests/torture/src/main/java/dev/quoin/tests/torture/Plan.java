@@ -119,6 +119,7 @@ final class Plan {
                 etcd,
                 options.origin == Origin.MIGRATED ? options.members : options.etcdMembers,
                 options.auth,
+                options.deleteAll,
                 options.backends,
                 options.log(),
                 options.logServer,

@@ -16,6 +16,7 @@ import dev.quoin.tests.torture.fault.Nemesis;
 import dev.quoin.tests.torture.machine.Shell;
 import dev.quoin.tests.torture.origin.OriginProcedure;
 import dev.quoin.tests.torture.origin.StateComparison;
+import dev.quoin.tests.torture.traffic.EmptyStore;
 import dev.quoin.tests.torture.traffic.Health;
 import dev.quoin.tests.torture.traffic.Traffic;
 import dev.quoin.tests.torture.traffic.Workload;
@@ -176,9 +177,15 @@ final class Run {
             // Replicas join under traffic, so they usually need a snapshot.
             CompletableFuture<Void> added = journal.fork("add replicas", operator::addReplicas);
             health.require(added::isDone, 1 + options.replicas, () -> "the operator cannot " + operator.progress());
+            EmptyStore emptyStore = options.deleteAll ? traffic.emptyStore(health, seed.split()) : null;
             do {
                 journal.sleep(options.pause);
                 nemesis.runRound();
+                if (emptyStore != null && (journal.now() < end || !emptyStore.hasRun())) {
+                    traffic.close();
+                    emptyStore.run();
+                    traffic.start(options.workloads(), sizes, seed.split());
+                }
             } while (journal.now() < end || !traffic.hasRunEveryWorkload() || nemesis.hasPendingUpgrades());
         }
         health.requireIdle();

@@ -51,6 +51,17 @@ class TortureIT {
 
     @Test
     @Tag("gate")
+    void healthyMemberKeepsRunningWhileEtcdCompactsEmptyStore() {
+        assumeTrue(Peer.findNewest().isPresent(), Peer.missing());
+
+        CommandResult result =
+                torture("--etcd-members 2 --delete-all --no-faults --duration 0s --pause 0s --rate 20 --traffic keys");
+
+        assertThat(result.expectSuccess().text()).contains("deletions of all keys", "no violation");
+    }
+
+    @Test
+    @Tag("gate")
     void powerLossExposesLogWithoutFsync() {
         assumeTrue(Sandbox.isSupported() && Volume.isSupported() && Network.isSupported(), "requires root");
         assumeTrue(SkippedFsync.isSupported(), "requires a C compiler");

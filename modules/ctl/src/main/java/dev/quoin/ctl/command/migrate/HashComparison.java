@@ -11,8 +11,9 @@ import java.util.function.ToLongFunction;
  * The hashes of all members at one revision.
  *
  * @param failures one line for each member that returned no hash
+ * @param isEmpty true if the hashes differ and no member has a key. etcd's hash then changes while it compacts
  */
-record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
+record HashComparison(List<HashKVResponse> hashes, List<String> failures, boolean isEmpty) {
     /** The maximum number of attempts to compare the hashes. A concurrent compaction can invalidate an attempt. */
     private static final int ATTEMPTS = 3;
 
@@ -46,7 +47,22 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
                 failures.add(seen.name() + " returned no hash: " + e.getMessage());
             }
         }
-        return new HashComparison(hashes, failures);
+        boolean differs =
+                hashes.stream().map(HashKVResponse::getHash).distinct().count() > 1;
+        return new HashComparison(hashes, failures, differs && areEmpty(run, members, revision));
+    }
+
+    private static boolean areEmpty(Run run, List<MemberState> members, long revision) {
+        try {
+            for (MemberState seen : members) {
+                if (!seen.isEmpty(run, revision)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (MemberState.NoResponseException e) {
+            return false;
+        }
     }
 
     private boolean isPossible() {
@@ -60,6 +76,9 @@ record HashComparison(List<HashKVResponse> hashes, List<String> failures) {
         if (!isPossible()) {
             return List.of("the hashes cannot be compared, because the members have "
                     + "different compact revisions: put a key, and try again");
+        }
+        if (isEmpty) {
+            return List.of("the hashes cannot be compared, because the store has no keys: put a key, and try again");
         }
         return allHaveSame(HashKVResponse::getHash)
                 ? List.of()

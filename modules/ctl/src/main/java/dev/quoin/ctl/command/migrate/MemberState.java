@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.migrate;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.client.Client;
@@ -12,6 +13,8 @@ import dev.quoin.protocol.rpc.HashKVResponse;
 import dev.quoin.protocol.rpc.Member;
 import dev.quoin.protocol.rpc.MemberListRequest;
 import dev.quoin.protocol.rpc.MemberListResponse;
+import dev.quoin.protocol.rpc.RangeRequest;
+import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.StatusRequest;
 import dev.quoin.protocol.rpc.StatusResponse;
@@ -141,6 +144,20 @@ record MemberState(Member member, String endpoint, @Nullable Program program, St
     HashKVResponse hash(Run run, long revision) throws NoResponseException {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         return call(run, EtcdMethods.MAINTENANCE_HASH_KV, request, HashKVResponse.class, HashKVResponse::getHeader);
+    }
+
+    /** Returns true if the member has no key at a revision. */
+    boolean isEmpty(Run run, long revision) throws NoResponseException {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFrom(new byte[1]))
+                .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                .setRevision(revision)
+                .setCountOnly(true)
+                .setSerializable(true)
+                .build();
+        return call(run, EtcdMethods.KV_RANGE, request, RangeResponse.class, RangeResponse::getHeader)
+                        .getCount()
+                == 0;
     }
 
     private <R extends Message> R call(

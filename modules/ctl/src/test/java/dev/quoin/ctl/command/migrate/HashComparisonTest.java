@@ -20,12 +20,20 @@ class HashComparisonTest {
     @Test
     void hashesThatWereNotComparedDoNotCountAsEqual() {
         assertThat(obstacles(hash(7, 3), hash(8, 4))).singleElement().asString().contains("cannot be compared");
-        assertThat(new HashComparison(List.of(hash(7, 3)), List.of("m2 returned no hash")).blockers())
+        assertThat(new HashComparison(List.of(hash(7, 3)), List.of("m2 returned no hash"), false).blockers())
                 .containsExactly("m2 returned no hash");
     }
 
+    @Test
+    void differentHashesOfEmptyStoreAccuseNoMember() {
+        assertThat(new HashComparison(List.of(hash(7, 3), hash(8, 3)), List.of(), true).blockers())
+                .singleElement()
+                .asString()
+                .contains("put a key");
+    }
+
     private static List<String> obstacles(HashKVResponse... hashes) {
-        return new HashComparison(List.of(hashes), List.of()).blockers();
+        return new HashComparison(List.of(hashes), List.of(), false).blockers();
     }
 
     private static HashKVResponse hash(int hash, long compacted) {

@@ -6,6 +6,7 @@ import dev.quoin.protocol.rpc.StatusResponse;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.NodeSpec;
+import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
 import dev.quoin.tests.harness.postgres.PostgresServer;
@@ -435,6 +436,11 @@ public final class Cluster implements AutoCloseable {
             flags.put("--auto-repair-attempts", "1000000");
             flags.put("--corrupt-check-time", "10s");
         }
+        if (setup.hashChecks()) {
+            flags.put("--corrupt-check-time", "1s");
+            flags.put("--compact-hash-check-time", "1s");
+            flags.put("--feature-gates", "InitialCorruptCheck=true");
+        }
         if (setup.replicas() > 0) {
             flags.put("--max-learners", Integer.toString(setup.replicas() + 1));
         }
@@ -453,10 +459,32 @@ public final class Cluster implements AutoCloseable {
         Map<String, String> accepted = new HashMap<>(memberFlags);
         accepted.keySet().retainAll(ETCD_FLAGS);
         String retention = "--snapshot-catchup-entries";
-        accepted.put(
-                Objects.requireNonNull(setup.etcd()).flag(retention),
-                Objects.requireNonNull(memberFlags.get(retention)));
+        Peer etcd = Objects.requireNonNull(setup.etcd());
+        accepted.put(etcd.flag(retention), Objects.requireNonNull(memberFlags.get(retention)));
+        if (setup.hashChecks()) {
+            accepted.putAll(hashCheckFlags(etcd));
+        }
         return accepted;
+    }
+
+    /**
+     * Makes etcd compact 200 versions per second, and compare hashes after each compaction. On an empty store, its
+     * other checks find etcd itself corrupt. The periodic check is therefore off, and so is the initial one of several
+     * etcd members.
+     */
+    private Map<String, String> hashCheckFlags(Peer etcd) {
+        Map<String, String> flags = new HashMap<>();
+        flags.put(etcd.flag("--compaction-batch-limit"), "50");
+        flags.put(etcd.flag("--compaction-sleep-interval"), "250ms");
+        flags.put(etcd.flag("--compact-hash-check-time"), "1s");
+        String checksAtStart = Boolean.toString(setup.etcdMembers() == 1);
+        if (etcd.version().equals("3.5")) {
+            flags.put("--experimental-compact-hash-check-enabled", "true");
+            flags.put("--experimental-initial-corrupt-check", checksAtStart);
+        } else {
+            flags.put("--feature-gates", "CompactHashCheck=true,InitialCorruptCheck=" + checksAtStart);
+        }
+        return flags;
     }
 
     private @Nullable LogService createService() {

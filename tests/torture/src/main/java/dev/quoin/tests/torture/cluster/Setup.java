@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the number of read replicas
  * @param etcd the etcd installation with which the first {@code etcdMembers} machines start, or null
  * @param auth true if the clients log in with passwords
+ * @param hashChecks true for frequent hash checks, and slow compactions on etcd members
  * @param backends the backends, which are assigned to the machines in turn
  * @param logServer the shell command that runs the log's server, or null
  * @param newestPostgres the target of a major upgrade, or null if the log is not in PostgreSQL
@@ -37,6 +38,7 @@ public record Setup(
         @Nullable Peer etcd,
         int etcdMembers,
         boolean auth,
+        boolean hashChecks,
         List<String> backends,
         Log log,
         @Nullable String logServer,

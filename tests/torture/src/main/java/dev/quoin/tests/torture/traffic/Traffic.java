@@ -95,6 +95,11 @@ public final class Traffic implements AutoCloseable {
         return new Health(cluster, judge, users, journal, bound);
     }
 
+    /** Returns the step that deletes all keys. It may run only between {@link #close} and {@link #start}. */
+    public EmptyStore emptyStore(Health health, SplittableRandom seed) {
+        return new EmptyStore(cluster, judge, health, journal, seed);
+    }
+
     /** Starts the given workloads. It may be called again after {@link #close}. */
     public void start(Set<Workload> workloads, Workload.Sizes sizes, SplittableRandom seed) {
         if (clients.isShutdown()) {
