@@ -75,13 +75,15 @@ public final class AdmissionRules {
                 + " the cluster again with an empty data directory";
     }
 
-    /** Refuses on any difference, as etcd does. With automatic repair, a majority decides which member is wrong. */
+    /** A majority decides which member is wrong. Without one, refuses on any difference, as etcd always does. */
     private static Verdict compareHashes(Evidence.Hashes hashes) {
         long self = hashes.self().memberId();
         String reason = Long.toHexString(self) + " found data inconsistency with peers";
-        List<Long> outvoted = hashes.repairs() ? hashes.outvoted() : null;
+        List<Long> outvoted = hashes.outvoted();
         if (outvoted != null && outvoted.contains(self)) {
-            return new Verdict.Repair(reason + ": a majority of the voters has a different hash");
+            return hashes.repairs()
+                    ? new Verdict.Repair(reason + ": a majority of the voters has a different hash")
+                    : new Refuse(Cause.OTHER_DATA, reason);
         }
         return outvoted == null && hashes.differs()
                 ? new Refuse(Cause.OTHER_DATA, reason)

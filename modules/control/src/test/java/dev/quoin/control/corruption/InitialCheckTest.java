@@ -84,7 +84,7 @@ class InitialCheckTest {
     }
 
     @Test
-    void majorityDecidesWithAutomaticRepair() {
+    void majorityDecides() {
         CheckedMember third = new CheckedMember(3);
         List<CheckedMember> all = List.of(starting, peer, third);
         bothPut("key", "value");
@@ -95,7 +95,9 @@ class InitialCheckTest {
         assertThat(check(third, true))
                 .contains(new Verdict.Repair(
                         "3 found data inconsistency with peers: a majority of the voters has a different hash"));
-        assertThat(check(starting, false)).contains(REFUSED);
+        assertThat(check(starting, false)).isEmpty();
+        assertThat(check(third, false))
+                .contains(new Verdict.Refuse(Verdict.Cause.OTHER_DATA, "3 found data inconsistency with peers"));
     }
 
     private void bothPut(String key, String value) {
