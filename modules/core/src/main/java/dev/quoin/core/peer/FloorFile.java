@@ -1,5 +1,6 @@
 package dev.quoin.core.peer;
 
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.Disk;
 import dev.quoin.api.host.DiskFile;
 import java.io.IOException;
@@ -14,9 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores log floors on disk; see docs/internals/formats/server.md. A lost or outdated floor refuses no member wrongly,
- * so a damaged row is skipped and a failed write is only logged. The file is overwritten in place, and no row spans two
- * sectors, so a crash leaves each row either old or new. Used by one thread at a time.
+ * Stores log floors on disk; see docs/internals/formats/server.md. The file is overwritten in place, and no row spans
+ * two sectors, so a crash leaves each row either old or new. Used by one thread at a time.
+ *
+ * <p>A peer's floor is a hint: losing it refuses no member wrongly, so a damaged row is skipped. A member's own floor
+ * is a verdict, without which it would vote after a rollback. That row comes first, and one byte after the last row
+ * marks its presence. The file's size thus reveals a verdict whose row is unreadable.
  */
 final class FloorFile {
     private static final Logger LOG = LoggerFactory.getLogger(FloorFile.class);
@@ -49,24 +53,40 @@ final class FloorFile {
         this.ownDirectoryId = ownDirectoryId;
     }
 
-    /** Returns the intact rows that were written in this data directory. */
+    /**
+     * Returns the intact rows that were written in this data directory.
+     *
+     * @throws ConfigException if a verdict may be lost
+     */
     List<Row> read() {
         List<Row> rows = new ArrayList<>();
         if (path == null || !disk.exists(path)) {
             return rows;
         }
         int damaged = 0;
+        boolean mayLackVerdict = true;
+        String error = "its first row is damaged";
         try (DiskFile file = disk.openForRead(path)) {
+            mayLackVerdict = file.size() % ROW_BYTES == 1;
             ByteBuffer row = ByteBuffer.allocate(ROW_BYTES);
             for (long i = 0; i < MAX_ROWS && file.read(row.clear(), i * ROW_BYTES) == ROW_BYTES; i++) {
                 if (row.getInt(CRC_AT) != crc(row.array()) || row.flip().get() != VERSION) {
                     damaged++;
-                } else if (row.getLong() == ownDirectoryId) {
+                    continue;
+                }
+                mayLackVerdict &= i > 0;
+                if (row.getLong() == ownDirectoryId) {
                     rows.add(new Row(row.getLong(), row.getLong(), LogFloor.read(row)));
                 }
             }
         } catch (IOException e) {
-            warn("cannot read the log floors", e.toString());
+            error = e.toString();
+            warn("cannot read the log floors", error);
+        }
+        if (mayLackVerdict) {
+            throw new ConfigException("cannot read " + path + " (" + error + "), which may record that this member was"
+                    + " rolled back or is a copy: correct the file's permissions, or follow \"Replace a lost disk\" in"
+                    + " docs/recovery.md");
         }
         if (damaged > 0) {
             warn("ignoring log floors that are damaged or have an unknown version", damaged + " rows");
@@ -74,8 +94,12 @@ final class FloorFile {
         return rows;
     }
 
-    /** Replaces the rows durably, and returns false if that failed. */
-    boolean write(List<Row> rows) {
+    /**
+     * Replaces the rows durably, and returns false if that failed.
+     *
+     * @param hasVerdict true if the first row is this member's own
+     */
+    boolean write(List<Row> rows, boolean hasVerdict) {
         if (path == null) {
             return true;
         }
@@ -83,8 +107,13 @@ final class FloorFile {
         rows.forEach(row -> content.put(encode(row)));
         try (DiskFile file = disk.open(path)) {
             file.write(content.flip(), 0);
-            if (file.size() > content.capacity()) {
-                file.setSize(content.capacity());
+            long size = content.capacity() + (hasVerdict ? 1 : 0);
+            if (file.size() != size) {
+                if (hasVerdict) {
+                    // Otherwise a crash could leave the mark without its row.
+                    file.sync();
+                }
+                file.setSize(size);
             }
             file.sync();
             if (!hasDurableName) {

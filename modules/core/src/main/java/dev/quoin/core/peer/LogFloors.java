@@ -69,15 +69,18 @@ final class LogFloors {
     /** Writes the floors if they have changed, and returns false if that failed. Blocks. */
     boolean save() {
         List<Row> current = sorted();
-        if (!current.equals(saved) && file.write(current)) {
+        boolean hasVerdict = !current.isEmpty() && current.getFirst().memberId() == ownId;
+        if (!current.equals(saved) && file.write(current, hasVerdict)) {
             setSaved(current);
         }
         return current.equals(saved);
     }
 
+    /** Returns the rows, with this member's own first. */
     private List<Row> sorted() {
         return rows.values().stream()
-                .sorted(Comparator.comparingLong(Row::memberId))
+                .sorted(Comparator.comparing((Row row) -> row.memberId() != ownId)
+                        .thenComparingLong(Row::memberId))
                 .toList();
     }
 

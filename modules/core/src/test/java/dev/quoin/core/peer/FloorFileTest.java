@@ -1,10 +1,12 @@
 package dev.quoin.core.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.core.peer.FloorFile.Row;
 import dev.quoin.testkit.host.SimDisk;
+import dev.quoin.testkit.host.SimHost;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class FloorFileTest {
     void writtenRowsSurvivePowerLoss() {
         for (int seed = 0; seed < 20; seed++) {
             SimDisk failing = new SimDisk(new SplittableRandom(seed));
-            assertThat(file(failing).write(List.of(FIRST, SECOND))).isTrue();
+            assertThat(file(failing).write(List.of(FIRST, SECOND), false)).isTrue();
 
             failing.crash();
 
@@ -39,7 +41,7 @@ class FloorFileTest {
 
     @Test
     void rowHasDocumentedLayout() {
-        file(disk).write(List.of(FIRST));
+        file(disk).write(List.of(FIRST), false);
 
         assertThat(HexFormat.of().formatHex(disk.content(PATH)))
                 .hasSize(128)
@@ -63,15 +65,15 @@ class FloorFileTest {
 
     @Test
     void dropsRowsThatWereNotWrittenAgain() {
-        file(disk).write(List.of(FIRST, SECOND));
-        file(disk).write(List.of(SECOND));
+        file(disk).write(List.of(FIRST, SECOND), false);
+        file(disk).write(List.of(SECOND), false);
 
         assertThat(file(disk).read()).containsExactly(SECOND);
     }
 
     @Test
     void skipsOnlyTheRowWithAFlippedBit() {
-        file(disk).write(List.of(FIRST, SECOND));
+        file(disk).write(List.of(FIRST, SECOND), false);
         for (int bit = 0; bit < 64 * Byte.SIZE; bit++) {
             disk.flipBit(PATH, bit);
             assertThat(file(disk).read()).as("bit %d", bit).containsExactly(SECOND);
@@ -80,8 +82,75 @@ class FloorFileTest {
     }
 
     @Test
+    void refusesStartIfAnyBitOfVerdictIsFlipped() {
+        LogFloors floors = floors(disk);
+        floors.raise(FIRST.memberId(), FIRST.witness(), FIRST.floor());
+        floors.raise(SECOND.memberId(), SECOND.witness(), SECOND.floor());
+        floors.save();
+        for (int bit = 0; bit < disk.content(PATH).length * Byte.SIZE; bit++) {
+            disk.flipBit(PATH, bit);
+            if (bit < 64 * Byte.SIZE) {
+                assertThatThrownBy(() -> floors(disk)).hasMessageContaining("rolled back");
+            } else {
+                assertThat(floors(disk).own()).as("bit %d", bit).isEqualTo(SECOND);
+            }
+            disk.flipBit(PATH, bit);
+        }
+
+        floors.dropOwn();
+        floors.save();
+        disk.flipBit(PATH, 0);
+
+        assertThat(floors(disk).own()).isNull();
+    }
+
+    @Test
+    void refusesStartIfFileCannotBeOpened() {
+        file(disk).write(List.of(SECOND), true);
+        disk.inject((operation, path) -> {
+            throw new IOException("Input/output error");
+        });
+
+        assertThatThrownBy(() -> floors(disk)).hasMessageContaining("Input/output error");
+    }
+
+    @Test
+    void powerLossDuringWriteNeitherRefusesStartNorLosesVerdict() {
+        List<List<Row>> versions = List.of(List.of(SECOND), List.of(SECOND, FIRST), List.of(SECOND), List.of(FIRST));
+        for (int seed = 0; seed < 500; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            SimDisk failing = new SimDisk(random);
+            int[] left = {random.nextInt(25)};
+            failing.inject((operation, path) -> {
+                if (left[0]-- <= 0) {
+                    throw new IOException("the power is off");
+                }
+            });
+            int saved = 0;
+            while (saved < versions.size()
+                    && file(failing)
+                            .write(versions.get(saved), versions.get(saved).contains(SECOND))) {
+                saved++;
+            }
+            failing.heal();
+            failing.crash();
+
+            Row own = floors(failing).own();
+
+            if (saved == 1 || saved == 2) {
+                assertThat(own).as("seed %d", seed).isEqualTo(SECOND);
+            }
+        }
+    }
+
+    /** Returns the floors of the member whose own row is {@code SECOND}. */
+    private static LogFloors floors(SimDisk disk) {
+        return new LogFloors(file(disk), SECOND.memberId(), SimHost.alone(1).meters());
+    }
+
+    @Test
     void ignoresFileOfAnotherDataDirectory() {
-        file(disk).write(List.of(FIRST));
+        file(disk).write(List.of(FIRST), false);
 
         assertThat(new FloorFile(disk, PATH, DIRECTORY + 1).read()).isEmpty();
     }
@@ -92,11 +161,11 @@ class FloorFileTest {
         disk.inject((operation, path) -> {
             throw new IOException("No space left on device");
         });
-        assertThat(file.write(List.of(FIRST))).isFalse();
+        assertThat(file.write(List.of(FIRST), false)).isFalse();
 
         disk.heal();
 
-        assertThat(file.write(List.of(FIRST))).isTrue();
+        assertThat(file.write(List.of(FIRST), false)).isTrue();
         assertThat(file.read()).containsExactly(FIRST);
     }
 }
