@@ -48,7 +48,7 @@ public final class VitalsMonitor implements AutoCloseable {
         meters.tap(ROUND_TRIPS, monitor::roundTripsOf);
         meters.counter(
                 "quoin_process_cpu_throttled_seconds_total",
-                "The time for which the CPU limit of a cgroup has stopped this process.",
+                "The time for which the CPU limit of a cgroup has throttled this process, summed over all CPUs.",
                 () -> throttledMillis() / 1e3);
         monitor.agent.schedule(0, monitor::sleep);
         return monitor;
