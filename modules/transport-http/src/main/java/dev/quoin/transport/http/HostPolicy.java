@@ -11,17 +11,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the Host header of requests without TLS. A web page can point its own host name at a member, and is then of
  * the same origin (DNS rebinding, CVE-2018-5702).
  *
- * <p>By default, only browsers on loopback connections are checked. The names of other addresses are unknown to the
- * member, and other clients reach the loopback interface under any name, through tunnels and proxies.
+ * <p>By default, only browsers are checked, because other clients reach a member under any name, through aliases and
+ * proxies. Monitoring services often pose as browsers, so on other interfaces than loopback, probes are not checked.
  */
 final class HostPolicy {
     private static final String ALL = "*";
+    private static final Pattern PROBE = Pattern.compile("/(health|metrics|version|(livez|readyz)(/\\w+)?)");
 
     private final Set<String> whitelist = new HashSet<>();
     private final Set<String> ownNames = new HashSet<>();
@@ -80,7 +82,9 @@ final class HostPolicy {
         boolean isBrowser = Browsers.isRead(exchange.method())
                 ? Browsers.hasBrowserHeaders(exchange::header)
                 : exchange.header("origin") != null;
-        return isBrowser && exchange.connection().isLoopback();
+        return isBrowser
+                && (exchange.connection().isLoopback()
+                        || !PROBE.matcher(exchange.target().path()).matches());
     }
 
     private boolean cannotBeRebound(String host) {

@@ -12,6 +12,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,6 +125,42 @@ class WebPagesIT {
             node.log().awaitLine(line -> line.contains("--cors"), TIMEOUT, "the refusal");
             assertThat(Metrics.of(metrics).sum("quoin_connections_closed_total{reason=\"rejected\"}"))
                     .isPositive();
+        }
+    }
+
+    /** A Unix socket represents an interface other than loopback. */
+    @Test
+    void refusesReboundBrowsersButNoOtherClientsOutsideLoopback(@TempDir Path sockets) throws IOException {
+        Path socket = sockets.resolve("client");
+        try (Node _ = spec().flag("--listen-client-urls", "unix://" + socket).start()) {
+            for (String path : List.of("/console/", "/v2/keys/")) {
+                softly.assertThat(status(socket, "GET " + path, NAMED + BROWSER))
+                        .isEqualTo("421");
+                softly.assertThat(status(socket, "GET " + path, NAMED)).isEqualTo("200");
+                softly.assertThat(status(socket, "GET " + path, "Host: member.example\r\n" + BROWSER))
+                        .isEqualTo("200");
+            }
+            for (String path : List.of("/health", "/livez", "/readyz", "/metrics", "/version")) {
+                softly.assertThat(status(socket, "GET " + path, NAMED + BROWSER))
+                        .as(path)
+                        .isEqualTo("200");
+            }
+            String call = "POST /console/call/etcdserverpb.Cluster/MemberList";
+            softly.assertThat(status(socket, call, NAMED + BROWSER + FOREIGN + CONSOLE))
+                    .isEqualTo("421");
+            softly.assertThat(status(socket, "POST /v3/maintenance/status", NAMED + BROWSER))
+                    .isEqualTo("200");
+            softly.assertAll();
+        }
+    }
+
+    private static String status(Path socket, String request, String headers) throws IOException {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            channel.write(StandardCharsets.US_ASCII.encode(
+                    request + " HTTP/1.1\r\n" + headers + "Content-Length: 0\r\n\r\n"));
+            return new BufferedReader(Channels.newReader(channel, StandardCharsets.ISO_8859_1))
+                    .readLine()
+                    .split(" ", 3)[1];
         }
     }
 

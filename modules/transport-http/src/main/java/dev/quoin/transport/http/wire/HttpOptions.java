@@ -65,7 +65,7 @@ public record HttpOptions(
                         HOST_WHITELIST,
                         ConfigType.LIST,
                         "",
-                        "Host names that requests without TLS may use; * for all. If empty, only browsers on the loopback interface are limited, to local names.")
+                        "Host names that requests without TLS may use; * for all. If empty, only browsers are limited, to this member's names.")
                 .key(
                         HEADER_BYTES,
                         ConfigType.BYTES,
