@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLEngine;
@@ -24,17 +25,29 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
     /** grpc-java leaves the port in the host if it cannot parse the name. */
     private static final Pattern NAME = Pattern.compile("([\\w.~-]+?)\\.?(:\\d+)?");
 
-    private final X509ExtendedTrustManager authorities;
+    private final Supplier<X509ExtendedTrustManager> authorities;
 
     /** Wraps a trust manager. */
     public HostNameTrust(X509ExtendedTrustManager authorities) {
+        this(() -> authorities);
+    }
+
+    private HostNameTrust(Supplier<X509ExtendedTrustManager> authorities) {
         this.authorities = authorities;
+    }
+
+    /**
+     * Returns a trust manager for the system's CAs. It selects the valid ones in each handshake, so it keeps working
+     * after a wrong clock has been corrected.
+     */
+    public static HostNameTrust system() {
+        return new HostNameTrust(Trust::system);
     }
 
     /** Returns a trust manager for the CAs in a key store, or for the system's CAs if the store is null. */
     public static HostNameTrust of(@Nullable KeyStore authorities) throws GeneralSecurityException {
         if (authorities == null) {
-            return new HostNameTrust(Trust.system());
+            return system();
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(authorities);
@@ -46,7 +59,7 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         String name = engine == null ? null : rejectedName(engine.getPeerHost());
         if (name == null) {
-            authorities.checkServerTrusted(chain, type, engine);
+            authorities.get().checkServerTrusted(chain, type, engine);
         } else {
             verify(chain, type, name);
         }
@@ -58,7 +71,7 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
         SSLSession session = socket instanceof SSLSocket secure ? secure.getHandshakeSession() : null;
         String name = session == null ? null : rejectedName(session.getPeerHost());
         if (name == null) {
-            authorities.checkServerTrusted(chain, type, socket);
+            authorities.get().checkServerTrusted(chain, type, socket);
         } else {
             verify(chain, type, name);
         }
@@ -66,7 +79,7 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        authorities.checkServerTrusted(chain, type);
+        authorities.get().checkServerTrusted(chain, type);
     }
 
     /** Returns the host's name if the JDK would reject it whatever the certificate says, and otherwise null. */
@@ -84,7 +97,7 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
     }
 
     private void verify(X509Certificate[] chain, String type, String name) throws CertificateException {
-        authorities.checkServerTrusted(chain, type);
+        authorities.get().checkServerTrusted(chain, type);
         if (!HostNames.of(chain[0]).cover(name)) {
             // Callers recognize the JDK's wording.
             throw new CertificateException("No subject alternative DNS name matching " + name + " found.");
@@ -93,21 +106,21 @@ public final class HostNameTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        authorities.checkClientTrusted(chain, type);
+        authorities.get().checkClientTrusted(chain, type);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        authorities.checkClientTrusted(chain, type, socket);
+        authorities.get().checkClientTrusted(chain, type, socket);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        authorities.checkClientTrusted(chain, type, engine);
+        authorities.get().checkClientTrusted(chain, type, engine);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.getAcceptedIssuers();
+        return authorities.get().getAcceptedIssuers();
     }
 }

@@ -196,7 +196,7 @@ final class S3Settings {
                 .connectionTimeout(timeout.dividedBy(3))
                 .socketTimeout(timeout);
         return "https".equals(server.getScheme())
-                ? http.tlsTrustManagersProvider(() -> new TrustManager[] {new HostNameTrust(Trust.system())})
+                ? http.tlsTrustManagersProvider(() -> new TrustManager[] {HostNameTrust.system()})
                 : http;
     }
 

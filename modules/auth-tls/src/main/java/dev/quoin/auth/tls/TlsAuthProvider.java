@@ -18,7 +18,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,16 +45,6 @@ public final class TlsAuthProvider implements AuthProvider {
     }
 
     @Override
-    public List<String> warnings(ConfigValues config) {
-        return Stream.of("", "peer-")
-                .filter(side -> config.flag(side + "client-cert-auth")
-                        && config.text(side + "trusted-ca-file").isEmpty())
-                .map(side -> "--" + side + "client-cert-auth admits the certificates of all the system's CAs; set --"
-                        + side + "trusted-ca-file")
-                .toList();
-    }
-
-    @Override
     public Authenticator open(ConfigValues config, AuthContext context) {
         if (config.flag("accept-legacy")) {
             throw new ConfigException(
@@ -65,6 +54,8 @@ public final class TlsAuthProvider implements AuthProvider {
         Side clients = Side.clients(config);
         Side peers = Side.peers(config);
         peers.check();
+        requireCaFile(clients, "--", context.clientUrls());
+        requireCaFile(peers, "--peer-", context.peerUrls());
         TlsRules rules = GoNames.rules(config);
         Duration interval = config.duration("reload-interval");
         if (interval.compareTo(MIN_INTERVAL) < 0) {
@@ -81,6 +72,26 @@ public final class TlsAuthProvider implements AuthProvider {
             return new TlsAuthenticator(forClients, forPeers, clients, peers, context.host(), interval);
         } catch (BadFileException e) {
             throw new ConfigException(e.getMessage());
+        }
+    }
+
+    /**
+     * Refuses a TLS port that is to require certificates, and has no CA for them. etcd then admits the certificates of
+     * all the system's CAs, and with a self-signed certificate it asks for none.
+     */
+    private static void requireCaFile(Side side, String prefix, List<URI> urls) {
+        if (!side.certAuth() || urls.stream().noneMatch(ListenUrl::isTls)) {
+            return;
+        }
+        String flag = prefix + "client-cert-auth";
+        if (side.auto() && !side.own().isGiven()) {
+            throw new ConfigException(
+                    flag + " has no effect with " + prefix + "auto-tls, which admits everyone: set " + prefix
+                            + "cert-file, " + prefix + "key-file and " + prefix + "trusted-ca-file, or remove " + flag);
+        }
+        if (side.own().isGiven() && !side.trusted().isGiven()) {
+            throw new ConfigException(flag + " needs " + side.trusted().flag()
+                    + ": name the file of the CA that signs the certificates to admit");
         }
     }
 

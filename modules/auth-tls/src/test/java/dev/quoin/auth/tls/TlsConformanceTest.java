@@ -89,7 +89,6 @@ final class TlsConformanceTest extends AuthProviderConformance {
     public Map<Map<String, String>, String> mistakes(Path directory) throws IOException {
         Map<String, String> good = configuration(directory);
         authority.certificate("other").issue().write(directory, "other");
-        Files.writeString(directory.resolve("old.crt"), Authority.expired("old").pem());
         Files.writeString(directory.resolve("text"), "not a certificate\n");
         Map<Map<String, String>, String> mistakes = new LinkedHashMap<>();
         mistakes.put(
@@ -115,9 +114,6 @@ final class TlsConformanceTest extends AuthProviderConformance {
         }
         mistakes.put(with(good, "peer-key-file", ""), "KeyFile and CertFile must both be present");
         mistakes.put(with(good, "peer-client-key-file", "x"), "must both be present or both absent");
-        mistakes.put(
-                with(good, "trusted-ca-file", directory + "/old.crt"),
-                "/old.crt (--trusted-ca-file): x509: certificate has expired");
         mistakes.put(
                 with(good, "client-crl-file", directory + "/text"),
                 "/text (--client-crl-file): x509: malformed certificate revocation list");

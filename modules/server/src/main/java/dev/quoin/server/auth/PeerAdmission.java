@@ -1,11 +1,13 @@
 package dev.quoin.server.auth;
 
 import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.auth.ClientCertificates;
 import dev.quoin.api.auth.Credentials;
 import dev.quoin.api.auth.Identity;
 import dev.quoin.api.auth.PasswordCheck;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TokenCheck;
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.ListenUrl;
 import dev.quoin.api.transport.UrlAuthority;
@@ -36,15 +38,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>A removed member must connect to learn of its removal, so hosts are kept until the process exits.
  * </ul>
  *
- * <p>If this member dials with a separate certificate that does not name its host, its peers probably do too, and look
- * like applications. It then refuses no certificate, because {@code auth enable} would otherwise cost the cluster its
- * quorum, which {@code auth disable} needs.
+ * <p>A member must not dial with a certificate that looks like an application's, because {@code auth enable} would cost
+ * the cluster its quorum, which {@code auth disable} needs. {@link #requireOwnHost} refuses such a member.
  *
  * <p>Thread-safe. It does not close the wrapped authenticator.
  */
 public final class PeerAdmission implements Authenticator {
     /** The end of each message about a refused certificate. */
-    public static final String REMEDY = "list the members' names in --peer-cert-allowed-cn on all members,"
+    private static final String REMEDY = "list the members' names in --peer-cert-allowed-cn on all members,"
             + " or sign their peer certificates with a separate CA";
 
     private static final int MAX_HOSTS = 256;
@@ -89,7 +90,7 @@ public final class PeerAdmission implements Authenticator {
     }
 
     /** Drops {@code http://localhost:2380}, the default of the flags that a member with data may omit. */
-    public static List<URI> withoutDefault(List<URI> urls) {
+    private static List<URI> withoutDefault(List<URI> urls) {
         return urls.stream()
                 .filter(url -> ListenUrl.isTls(url) || !UrlAuthority.isLoopback(UrlAuthority.host(url)))
                 .toList();
@@ -99,23 +100,32 @@ public final class PeerAdmission implements Authenticator {
      * Supplies the cluster's state. Must precede the start of the transport.
      *
      * @param registeredUrls this member's peer URLs in its stored member list
+     * @throws ConfigException as {@link #requireOwnHost} does
      */
     public void observe(Cluster observed, List<URI> registeredUrls) {
         ownUrls = Stream.concat(ownUrls.stream(), registeredUrls.stream()).toList();
+        tls(Listener.PEER).ifPresent(material -> requireOwnHost(authenticator, material, ownUrls));
         cluster = observed;
     }
 
-    /** Returns true if this member has a separate client certificate that looks like an application's. */
-    public static boolean lacksOwnHost(Authenticator authenticator, List<URI> ownUrls) {
-        Set<String> ownHosts =
-                Set.copyOf(ownUrls.stream().map(UrlAuthority::host).toList());
-        return authenticator
-                .tls(Listener.PEER)
-                .filter(material ->
-                        !material.dialling().chain().equals(material.own().chain())
-                                && authenticator.isApplication(
-                                        material.dialling().chain(), ownHosts))
-                .isPresent();
+    /**
+     * Refuses a separate client certificate that looks like an application's.
+     *
+     * @param material the material of the peer port
+     * @param urls this member's peer URLs; without any but the default, nothing is checked
+     * @throws ConfigException if the peers could not tell this member from an application
+     */
+    public static void requireOwnHost(Authenticator authenticator, TlsMaterial material, List<URI> urls) {
+        List<URI> own = withoutDefault(urls);
+        List<X509Certificate> chain = material.dialling().chain();
+        if (own.stream().anyMatch(ListenUrl::isTls)
+                && material.certificates() != ClientCertificates.NONE
+                && !chain.equals(material.own().chain())
+                && authenticator.isApplication(
+                        chain, Set.copyOf(own.stream().map(UrlAuthority::host).toList()))) {
+            throw new ConfigException("the peer port cannot tell members from applications, because"
+                    + " --peer-client-cert-file has their CA and does not name this member's host; " + REMEDY);
+        }
     }
 
     @Override
@@ -139,9 +149,7 @@ public final class PeerAdmission implements Authenticator {
         List<URI> peers = current.peerUrls();
         Set<String> known = hostsWith(peers);
         X500Principal subject = chain.getFirst().getSubjectX500Principal();
-        if (!current.isAuthEnabled()
-                || !authenticator.isApplication(chain, known)
-                || lacksOwnHost(authenticator, ownUrls)) {
+        if (!current.isAuthEnabled() || !authenticator.isApplication(chain, known)) {
             return Optional.empty();
         }
         if (mayQuery()) {

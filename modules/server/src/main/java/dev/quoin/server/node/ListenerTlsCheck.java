@@ -91,6 +91,14 @@ final class ListenerTlsCheck implements TlsCheck {
         if (warning.isPresent() && rejection(listener, kept).isEmpty()) {
             throw new SSLException(warning.get() + OVERRIDE);
         }
+        if (listener == Listener.PEER
+                && !material.dialling().chain().equals(current.dialling().chain())) {
+            try {
+                requireMemberCertificate(material);
+            } catch (ConfigException e) {
+                throw new SSLException(e.getMessage(), e);
+            }
+        }
         if (listener == Listener.CLIENT) {
             requireCompleteChain(kept, material);
             List<URI> advertised = options.urls().advertiseClient();
@@ -130,20 +138,21 @@ final class ListenerTlsCheck implements TlsCheck {
                 warnings.add(reason);
             }
         }
-        sharedAuthorityWarning().ifPresent(warnings::add);
+        requireMemberCertificate();
         return warnings;
     }
 
-    /** Returns a warning if the peer port cannot tell members from applications. */
-    Optional<String> sharedAuthorityWarning() {
-        List<URI> own = PeerAdmission.withoutDefault(options.urls().advertisePeer());
-        return urls(Listener.PEER).anyMatch(ListenUrl::isTls)
-                        && !own.isEmpty()
-                        && PeerAdmission.lacksOwnHost(authenticator, own)
-                ? Optional.of(
-                        "the peer port admits the certificates of applications, because --peer-client-cert-file has"
-                                + " their CA and does not name this member's host; " + PeerAdmission.REMEDY)
-                : Optional.empty();
+    /**
+     * Checks that the peers can tell this member's certificate from an application's.
+     *
+     * @throws ConfigException if they cannot
+     */
+    void requireMemberCertificate() {
+        authenticator.tls(Listener.PEER).ifPresent(this::requireMemberCertificate);
+    }
+
+    private void requireMemberCertificate(TlsMaterial material) {
+        PeerAdmission.requireOwnHost(authenticator, material, options.urls().advertisePeer());
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.quoin.server.node;
 
 import dev.quoin.api.auth.AuthContext;
 import dev.quoin.api.auth.Authenticator;
+import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.consensus.ConsensusContext;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusProvider;
@@ -23,13 +24,9 @@ import dev.quoin.server.config.NodeOptions;
 import dev.quoin.server.config.Settings;
 import dev.quoin.server.plugin.PluginCalls;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens a member's plugins, each with its settings and its context. The caller closes them. */
 final class PluginOpener {
-    private static final Logger LOG = LoggerFactory.getLogger(PluginOpener.class);
-
     /** A leader sends batches of 1 MiB, however small the limit for client requests is. */
     private static final int MIN_PEER_MESSAGE_BYTES = 2 << 20;
 
@@ -59,7 +56,12 @@ final class PluginOpener {
         Authenticator opened = Authenticators.open(providers.auth(), settings::of, context);
         ListenerTlsCheck check = new ListenerTlsCheck(options, settings, providers, opened);
         opened.checkReloadsWith(check);
-        check.sharedAuthorityWarning().ifPresent(LOG::warn);
+        try {
+            check.requireMemberCertificate();
+        } catch (ConfigException e) {
+            opened.close();
+            throw e;
+        }
         return opened;
     }
 

@@ -72,6 +72,11 @@ public final class Authority {
         return new Authority(name, now.minus(1, ChronoUnit.DAYS), now.plus(365, ChronoUnit.DAYS));
     }
 
+    /** Creates a root CA that is valid for one year from the given time. */
+    public static Authority validFrom(String name, Instant from) {
+        return new Authority(name, from, from.plus(365, ChronoUnit.DAYS));
+    }
+
     /** Creates a root CA that has expired. */
     public static Authority expired(String name) {
         Instant now = Instant.now();

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param own the certificate for incoming connections
  * @param dialling the certificate for outgoing connections, or empty to use {@code own}
- * @param trusted the CA file; an empty path selects the system's CAs
+ * @param trusted the CA file; with an empty path, the system's CAs verify servers, and no CA verifies clients
  * @param revoked the certificate revocation list; an empty path means none
  * @param certAuth true if incoming connections must present a certificate
  * @param commonNames the allowed common names, or empty to allow any

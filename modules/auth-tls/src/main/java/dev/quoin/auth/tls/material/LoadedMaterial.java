@@ -1,7 +1,6 @@
 package dev.quoin.auth.tls.material;
 
 import dev.quoin.api.auth.CertifiedKey;
-import dev.quoin.api.auth.ClientCertificates;
 import dev.quoin.api.auth.TlsMaterial;
 import dev.quoin.api.auth.TlsRules;
 import dev.quoin.api.auth.Trust;
@@ -27,7 +26,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * TLS material together with the file contents from which it was built.
  *
  * @param authorities all CAs in the CA file, including those outside their validity period
- * @param valid the CAs that were valid when the material was built; only these are trusted
+ * @param valid the CAs that were valid when the material was built; only these are trusted. If none was valid, the
+ *     material has all CAs. It checks their validity in each handshake, so it refuses every certificate for now
  */
 record LoadedMaterial(
         TlsMaterial material, FileSet files, List<X509Certificate> authorities, List<X509Certificate> valid) {
@@ -43,14 +43,14 @@ record LoadedMaterial(
         List<X509Certificate> authorities =
                 side.trusted().isGiven() ? PemFile.certificates(side.trusted(), files.of(side.trusted())) : List.of();
         List<X509Certificate> valid = validAt(authorities, now);
-        if (valid.isEmpty() && side.trusted().isGiven()) {
-            throw new BadFileException(side.trusted(), expiryMessage(authorities.getFirst()));
-        }
+        List<X509Certificate> anchors = valid.isEmpty() ? authorities : valid;
         CertificateRules limits = new CertificateRules(side.commonNames(), side.hostNames(), revoked(side, files));
         X509ExtendedTrustManager servers = side.auto()
                 ? new AnyServer()
-                : new CheckedTrust(valid.isEmpty() ? Trust::systemAuthorities : () -> valid, limits);
-        X509ExtendedTrustManager clients = side.auto() || !valid.isEmpty() ? servers : withoutCaFile(side, limits);
+                : new CheckedTrust(side.trusted().isGiven() ? () -> anchors : Trust::systemAuthorities, limits);
+        // The system's CAs verify only servers. They would admit the clients of every public CA.
+        X509ExtendedTrustManager clients =
+                side.auto() || side.trusted().isGiven() ? servers : new CheckedTrust(List.of(), limits);
         return new LoadedMaterial(
                 new TlsMaterial(own, dialling, side.wanted(), clients, servers, rules, version),
                 files,
@@ -58,17 +58,14 @@ record LoadedMaterial(
                 valid);
     }
 
-    /**
-     * Verifies clients with the system's CAs, as etcd does. They are read only if clients must present certificates.
-     */
-    private static X509ExtendedTrustManager withoutCaFile(Side side, CertificateRules limits) {
-        return new CheckedTrust(
-                side.wanted() == ClientCertificates.NONE ? List.of() : Trust.systemClientAuthorities(), limits);
+    /** Returns true if the CA file had no valid CA when the material was built. */
+    boolean lacksValidCa() {
+        return valid.isEmpty() && !authorities.isEmpty();
     }
 
     /** Returns the earliest expiry time among the member's own certificates and the trusted CAs. */
     Instant notAfter() {
-        return Stream.of(material.own().chain(), material.dialling().chain(), valid)
+        return Stream.of(material.own().chain(), material.dialling().chain(), valid.isEmpty() ? authorities : valid)
                 .flatMap(List::stream)
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())

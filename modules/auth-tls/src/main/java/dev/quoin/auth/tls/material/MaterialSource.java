@@ -119,8 +119,7 @@ public final class MaterialSource {
             if (before == null || !mixed.isSameAs(before) || mixed.isSameAs(current.files()) && validCasUnchanged()) {
                 return;
             }
-            LoadedMaterial fresh = LoadedMaterial.of(
-                    side, rules, mixed, now(), current.material().version() + 1);
+            LoadedMaterial fresh = reload(mixed);
             requireHandshake(fresh.material());
             current = fresh;
             LOG.atInfo().addKeyValue("listener", name).log("loaded only the CA certificates and revocation lists");
@@ -131,17 +130,28 @@ public final class MaterialSource {
     }
 
     /**
-     * Returns true if the set of valid CAs is unchanged since the material was built. Also returns true if all CAs have
-     * expired. The current material then stays in use, so that clients get an error that says the CA has expired.
+     * Returns true if the set of valid CAs is unchanged since the material was built. Also returns true if no CA is
+     * valid. The current material then stays in use, so that clients get an error that says so.
      */
     private boolean validCasUnchanged() {
         List<X509Certificate> valid = LoadedMaterial.validAt(current.authorities(), now());
         return valid.isEmpty() || valid.equals(current.valid());
     }
 
-    private void take(FileSet found, boolean sameFiles) throws BadFileException {
+    /** Unlike a start, a reload needs a valid CA, because the previous material can stay in use. */
+    private LoadedMaterial reload(FileSet found) throws BadFileException {
         LoadedMaterial fresh =
                 LoadedMaterial.of(side, rules, found, now(), current.material().version() + 1);
+        if (fresh.lacksValidCa()) {
+            throw new BadFileException(
+                    side.trusted(),
+                    LoadedMaterial.expiryMessage(fresh.authorities().getFirst()));
+        }
+        return fresh;
+    }
+
+    private void take(FileSet found, boolean sameFiles) throws BadFileException {
+        LoadedMaterial fresh = reload(found);
         X509Certificate own = fresh.material().own().chain().getFirst();
         if (!sameFiles && !LoadedMaterial.isValid(own, now())) {
             throw new BadFileException(side.own().certificate(), LoadedMaterial.expiryMessage(own));
@@ -201,7 +211,15 @@ public final class MaterialSource {
                     .addKeyValue("error", LoadedMaterial.expiryMessage(own))
                     .log("certificate has expired or is not valid yet; clients that verify it will not connect");
         }
-        if (first.valid().size() < first.authorities().size()) {
+        if (first.lacksValidCa()) {
+            LOG.atWarn()
+                    .addKeyValue("file", side.trusted().path())
+                    .addKeyValue(
+                            "error",
+                            LoadedMaterial.expiryMessage(first.authorities().getFirst()))
+                    .log("no CA certificate is valid now; all certificates are refused until the clock or the file is"
+                            + " corrected");
+        } else if (first.valid().size() < first.authorities().size()) {
             LOG.atWarn()
                     .addKeyValue("file", side.trusted().path())
                     .addKeyValue(

@@ -1,6 +1,7 @@
 package dev.quoin.auth.tls.material;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -17,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLException;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Tests that TLS files are reloaded after the kinds of changes that operators and Kubernetes make. */
@@ -145,6 +150,31 @@ final class MaterialSourceTest {
         write(directory, first, authority.pem() + Authority.named("added").pem());
         host.simulation().runFor(Duration.ofSeconds(5));
         assertThat(opened.tls(Listener.CLIENT).orElseThrow().version()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-400, 1})
+    void startsWithoutValidCaAndAdmitsNobodyUntilFileIsReplaced(int days) throws Exception {
+        Authority invalid = Authority.validFrom("invalid", Instant.now().plus(Duration.ofDays(days)));
+        write(directory, invalid.certificate("a").issue(), invalid.pem());
+        open(directory);
+
+        var material = opened.tls(Listener.CLIENT).orElseThrow();
+        X509Certificate[] chain = {invalid.certificate("b").issue().certificate()};
+        assertThat(material.clients().getAcceptedIssuers()).containsExactly(invalid.certificate());
+        assertThat(material.servers().getAcceptedIssuers()).containsExactly(invalid.certificate());
+        assertThatThrownBy(() -> material.clients().checkClientTrusted(chain, "EC"))
+                .hasMessageContaining("has expired or is not yet valid");
+        assertThatThrownBy(() -> material.servers().checkServerTrusted(chain, "EC"))
+                .hasMessageContaining("has expired or is not yet valid");
+        assertThat(lines.list).anyMatch(line -> line.getMessage().startsWith("no CA certificate is valid"));
+
+        write(directory, authority.certificate("a").issue(), authority.pem());
+        host.simulation().runFor(Duration.ofSeconds(5));
+        write(directory, shown(), invalid.pem());
+        host.simulation().runFor(Duration.ofSeconds(5));
+        assertThat(opened.tls(Listener.CLIENT).orElseThrow().clients().getAcceptedIssuers())
+                .containsExactly(authority.certificate());
     }
 
     @Test

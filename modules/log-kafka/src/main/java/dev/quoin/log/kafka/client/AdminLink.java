@@ -2,9 +2,12 @@ package dev.quoin.log.kafka.client;
 
 import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.ClusterException.Reason;
+import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.RetriableException;
@@ -30,11 +33,18 @@ final class AdminLink implements AutoCloseable {
             return request.apply(client()).get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw brokers.failure(cause instanceof RetriableException ? Reason.IO : Reason.UNSUPPORTED, cause);
+            throw brokers.failure(isTransient(cause) ? Reason.IO : Reason.UNSUPPORTED, cause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw brokers.failure(Reason.IO, e);
         }
+    }
+
+    /** Kafka does not retry a failed handshake, but a clock that is behind catches up. */
+    private static boolean isTransient(Throwable failure) {
+        return failure instanceof RetriableException
+                || Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(CertificateNotYetValidException.class::isInstance);
     }
 
     Admin client() {

@@ -6,6 +6,7 @@ import dev.quoin.testkit.auth.Authority;
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Handshake;
+import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.Peer;
 import dev.quoin.tests.harness.ProcessCluster;
 import dev.quoin.tests.harness.ServerProgram;
@@ -26,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests members without CA files, which find their site's CA through {@code SSL_CERT_FILE}. Each case for quoinctl also
- * runs with etcdctl, if that is installed.
+ * Tests that the system's CAs, which {@code SSL_CERT_FILE} selects, verify servers but no clients. Each case for
+ * quoinctl also runs with etcdctl, if that is installed.
  */
 class SystemAuthoritiesIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -54,11 +55,10 @@ class SystemAuthoritiesIT {
         SITE.certificate("member").hosts("127.0.0.1").issue().write(directory, "member");
         cluster = new ProcessCluster(ServerProgram.underTest(), "https", "https").addMembers(2, directory, "m");
         for (String side : List.of("--", "--peer-")) {
-            cluster.flag(side + "cert-file", file("member.crt"))
-                    .flag(side + "key-file", file("member.key"))
-                    .flag(side + "client-cert-auth", "true");
+            cluster.flag(side + "cert-file", file("member.crt")).flag(side + "key-file", file("member.key"));
         }
-        cluster.specs().forEach(spec -> spec.environment("SSL_CERT_FILE", file("site.pem")));
+        cluster.flag("--client-cert-auth", "true").flag("--trusted-ca-file", file("site.pem"));
+        cluster.specs().forEach(spec -> spec.environment("SSL_CERT_FILE", file("mixed.pem")));
         cluster.launch().awaitReady(TIMEOUT);
     }
 
@@ -73,14 +73,37 @@ class SystemAuthoritiesIT {
 
     @Test
     @Tag("gate")
-    void membersAdmitOnlyCertificatesOfTheSystemAuthorities() {
-        for (int port : List.of(
-                cluster.node(0).ports().client(), cluster.node(0).ports().peer())) {
-            assertThat(Handshake.isAccepted(port, SITE.certificate("a").issue(), SITE))
-                    .isTrue();
-            assertThat(Handshake.isAccepted(port, OTHER.certificate("a").issue(), SITE))
-                    .isFalse();
+    void membersVerifyPeersButNoClientsWithTheSystemAuthorities() {
+        int port = cluster.node(0).ports().client();
+        assertThat(Handshake.isAccepted(port, SITE.certificate("a").issue(), SITE))
+                .isTrue();
+        assertThat(Handshake.isAccepted(port, OTHER.certificate("a").issue(), SITE))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @Tag("gate")
+    @CsvSource({
+        "--, false, --client-cert-auth needs --trusted-ca-file",
+        "--peer-, false, --peer-client-cert-auth needs --peer-trusted-ca-file",
+        "--, true, --client-cert-auth has no effect with --auto-tls",
+        "--peer-, true, --peer-client-cert-auth has no effect with --peer-auto-tls"
+    })
+    void refusesToRequireCertificatesWithoutCaFile(String side, boolean selfSigned, String error, @TempDir Path data) {
+        NodeSpec member = new ProcessCluster(ServerProgram.underTest(), "https", "https").add("m", data);
+        for (String each : List.of("--", "--peer-")) {
+            if (selfSigned) {
+                member.flag(each + "auto-tls", "true");
+            } else {
+                member.flag(each + "cert-file", file("member.crt")).flag(each + "key-file", file("member.key"));
+            }
         }
+
+        CommandResult result =
+                member.flag(side + "client-cert-auth", "true").command().run("", TIMEOUT);
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.errors()).contains(error);
     }
 
     @ParameterizedTest

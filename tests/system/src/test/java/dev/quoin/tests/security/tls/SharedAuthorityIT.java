@@ -110,7 +110,27 @@ class SharedAuthorityIT {
     }
 
     @Test
-    void clusterWithHostlessClientCertificatesSurvivesAuthEnable() throws IOException {
+    @Tag("gate")
+    void refusesHostlessClientCertificateOfSharedAuthority() throws IOException {
+        authority.certificate("dial").hosts("127.0.0.1").forClients().issue().write(directory, "dial");
+        NodeSpec member = add("m0", "127.0.0.1")
+                .flag("--peer-client-cert-file", file("dial.crt"))
+                .flag("--peer-client-key-file", file("dial.key"));
+        cluster.launch().awaitReady(TIMEOUT);
+        String refusal = "cannot tell members from applications";
+
+        authority.certificate("dial").forClients().issue().write(directory, "dial");
+
+        cluster.node("m0").log().awaitLine(line -> line.contains(refusal), TIMEOUT, "the refused reload");
+        cluster.stop("m0");
+        assertThat(member.command().run("", TIMEOUT).errors()).contains(refusal);
+        // The stored member list replaces these flags.
+        member.without("--initial-cluster").without("--initial-advertise-peer-urls");
+        assertThat(member.command().run("", TIMEOUT).errors()).contains(refusal);
+    }
+
+    @Test
+    void clusterWithListedHostlessCertificatesSurvivesAuthEnable() throws IOException {
         for (String name : List.of("m0", "m1", "m2")) {
             authority.certificate("dial-" + name).forClients().issue().write(directory, "dial-" + name);
             add(name, "127.0.0.1")
@@ -119,12 +139,12 @@ class SharedAuthorityIT {
         }
         NodeSpec member = cluster.spec("m0");
         assertThat(check(member).errors()).contains("--peer-cert-allowed-cn");
+        cluster.flag("--peer-cert-allowed-cn", "m0,m1,m2,dial-m0,dial-m1,dial-m2");
         cluster.launch().awaitReady(TIMEOUT);
+        check(member).expectSuccess();
         enableAuthentication(member);
 
         cluster.stop("m0");
-        check(member.flag("--peer-cert-allowed-cn", "m0,m1,m2,dial-m0,dial-m1,dial-m2"))
-                .expectSuccess();
         cluster.launch(member).awaitReady(TIMEOUT);
         awaitSuccess(member, "put", "a", "1");
         assertAdmission(member, authority.certificate("app").forClients().issue(), false);
