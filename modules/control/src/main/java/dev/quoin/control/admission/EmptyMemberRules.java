@@ -21,9 +21,6 @@ import java.util.function.Predicate;
 
 /** The part of {@link AdmissionRules#decide} for a process without usable data. See docs/internals/admission.md. */
 final class EmptyMemberRules {
-    /** Requests may time out while the process loads its network libraries, which a restart would only repeat. */
-    private static final Duration SLOW_PEER_TIMEOUT = Duration.ofMinutes(2);
-
     /** Much longer than the leader needs to notice that the previous process of this member has ended. */
     private static final Duration DUPLICATE_TIMEOUT = Duration.ofMinutes(1);
 
@@ -89,10 +86,9 @@ final class EmptyMemberRules {
         if (applicant.repairs()) {
             return await(Cause.NO_RESPONSE, "no member of this member's cluster responds" + QUORUM_LOSS);
         }
-        String reason = "could not retrieve cluster information from the given URLs";
-        return round.past().timedOut() && round.past().withoutLeader().compareTo(SLOW_PEER_TIMEOUT) < 0
-                ? await(Cause.NO_RESPONSE, reason)
-                : new Refuse(Cause.NO_RESPONSE, "cannot fetch cluster info from peer urls: " + reason);
+        String reason = "cannot fetch cluster info from peer urls: could not retrieve cluster information from the"
+                + " given URLs";
+        return applicant.others().isEmpty() ? new Refuse(Cause.NO_RESPONSE, reason) : await(Cause.NO_RESPONSE, reason);
     }
 
     /** Prefers a restored peer, because the others may have kept their old data. A restore may derive other IDs. */

@@ -51,12 +51,11 @@ public sealed interface Evidence {
      * The facts that outlast a round.
      *
      * @param existed whether the process was not {@linkplain Empty#isNew new} in an earlier round
-     * @param timedOut whether any request has timed out
      * @param withoutLeader the time since a leader last took up the repair request, or else since the first round
      * @param contested for how long the leader has reported that another process runs as this member
      */
-    record Past(boolean existed, boolean timedOut, Duration withoutLeader, Duration contested) {
-        public static final Past NONE = new Past(false, false, Duration.ZERO, Duration.ZERO);
+    record Past(boolean existed, Duration withoutLeader, Duration contested) {
+        public static final Past NONE = new Past(false, Duration.ZERO, Duration.ZERO);
     }
 
     /** The member list of imported data, and those of the peers. */

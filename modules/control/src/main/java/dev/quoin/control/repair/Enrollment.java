@@ -3,7 +3,6 @@ package dev.quoin.control.repair;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
-import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.MemberIdentity;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.api.transport.TransportException;
@@ -68,7 +67,6 @@ public final class Enrollment implements AutoCloseable {
     private Map<String, MemberVersion> versions = Map.of();
     private @Nullable Long contestedAt;
     private long heardLeaderAt;
-    private boolean timedOut;
     private boolean listening;
     private String logged = "";
     private long loggedAt;
@@ -129,7 +127,7 @@ public final class Enrollment implements AutoCloseable {
     private Evidence.Empty evidence(@Nullable Map<String, RepairResponse> repairs, @Nullable String localObstacle) {
         long now = clock.nanoTime();
         Duration contested = Duration.ofNanos(contestedAt == null ? 0 : now - contestedAt);
-        Evidence.Past past = new Evidence.Past(existed, timedOut, Duration.ofNanos(now - heardLeaderAt), contested);
+        Evidence.Past past = new Evidence.Past(existed, Duration.ofNanos(now - heardLeaderAt), contested);
         return new Evidence.Empty(applicant, past, responses, versions, repairs, localObstacle);
     }
 
@@ -235,7 +233,6 @@ public final class Enrollment implements AutoCloseable {
     }
 
     private void failed(String url, Throwable error) {
-        timedOut |= error instanceof ClusterException e && e.reason() == ClusterException.Reason.TIMEOUT;
         LOG.atLevel(applicant.repairs() || applicant.state() == Applicant.State.NEW ? Level.DEBUG : Level.WARN)
                 .addKeyValue("address", url)
                 .addKeyValue("error", String.valueOf(error.getMessage()))

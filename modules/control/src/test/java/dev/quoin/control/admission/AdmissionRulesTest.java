@@ -47,8 +47,8 @@ class AdmissionRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # b      | c        | state new              | state existing
-            SILENT   | SILENT   | found                  | refuse NO_RESPONSE
-            EMPTY    | EMPTY    | found                  | refuse NO_RESPONSE
+            SILENT   | SILENT   | found                  | wait NO_RESPONSE
+            EMPTY    | EMPTY    | found                  | wait NO_RESPONSE
             FOUNDING | SILENT   | found                  | join
             UNUSED   | UNUSED   | found                  | join
             UNUSED   | UNLISTED | found                  | join
@@ -98,8 +98,7 @@ class AdmissionRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # repair | state    | peers   | response  | seconds | verdict
-            false    | EXISTING | SILENT  |           | 119     | wait NO_RESPONSE
-            false    | EXISTING | SILENT  |           | 120     | refuse NO_RESPONSE
+            false    | EXISTING | SILENT  |           | 999     | wait NO_RESPONSE
             true     | NEW      | EMPTY   |           | 999     | wait NO_RESPONSE
             true     | REMOVED  | SILENT  |           | 9       | wait NO_RESPONSE
             true     | REMOVED  | SILENT  |           | 10      | refuse NOT_A_MEMBER
@@ -107,7 +106,7 @@ class AdmissionRulesTest {
             true     | EXISTING | STARTED | CONNECTED | 60      | wait DUPLICATE_PROCESS
             """)
     void afterEarlierRounds(boolean repairs, State state, Peer peers, Kind response, int seconds, String verdict) {
-        Past past = new Past(true, true, Duration.ofSeconds(seconds), Duration.ofSeconds(seconds));
+        Past past = new Past(true, Duration.ofSeconds(seconds), Duration.ofSeconds(seconds));
         assertThat(decide(repairs, state, past, List.of(peers, peers), response))
                 .isEqualTo(verdict);
     }

@@ -5,6 +5,7 @@ import dev.quoin.api.transport.UrlAuthority;
 import dev.quoin.server.config.ClusterSource;
 import dev.quoin.server.config.InitialCluster;
 import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.StartWait;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -15,7 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import javax.naming.CommunicationException;
 import javax.naming.NamingException;
+import javax.naming.ServiceUnavailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,18 +35,21 @@ public final class SrvDiscovery {
     private final ClusterSource.Srv srv;
     private final SearchList search = SearchList.ofSystem();
 
+    /** True if a lookup had no definite result, so that a later attempt may find this member. */
+    private boolean isUncertain;
+
     private SrvDiscovery(NodeOptions options, ClusterSource.Srv srv) {
         this.options = options;
         this.srv = srv;
     }
 
     /**
-     * Looks up the cluster.
+     * Looks up the cluster. Waits while the name servers fail, or while a host that may be this member has no address.
      *
      * @throws ConfigException if there are no records or none matches this member
      */
     public static InitialCluster find(NodeOptions options, ClusterSource.Srv srv) {
-        return new SrvDiscovery(options, srv).find();
+        return StartWait.until(() -> new SrvDiscovery(options, srv).find());
     }
 
     private InitialCluster find() {
@@ -64,8 +70,9 @@ public final class SrvDiscovery {
         return cluster;
     }
 
-    private static ConfigException failed(String why) {
-        return new ConfigException("error setting up initial cluster: " + why);
+    private RuntimeException failed(String why) {
+        String message = "error setting up initial cluster: " + why;
+        return isUncertain ? new StartWait.NotYetException(message) : new ConfigException(message);
     }
 
     private void lookUp(String scheme, String service, List<String> members, List<String> failures) {
@@ -88,6 +95,9 @@ public final class SrvDiscovery {
             }
         } catch (NamingException | UnknownHostException e) {
             failure = reason(e);
+            isUncertain |= e instanceof UnknownHostException
+                    || e instanceof CommunicationException
+                    || e instanceof ServiceUnavailableException;
         }
         if (found.isEmpty()) {
             failures.add("error querying DNS SRV records for _" + service + " " + failure);
@@ -118,7 +128,7 @@ public final class SrvDiscovery {
      * not resolve counts as another member, and is not skipped. If such targets were skipped, each member might form a
      * separate cluster with only the members whose names it can resolve.
      */
-    private static @Nullable URI self(SrvRecords.Target target, Map<InetSocketAddress, URI> own) {
+    private @Nullable URI self(SrvRecords.Target target, Map<InetSocketAddress, URI> own) {
         try {
             return resolve(target.host(), target.port()).stream()
                     .map(own::get)
@@ -127,6 +137,7 @@ public final class SrvDiscovery {
                     .orElse(null);
         } catch (UnknownHostException e) {
             LOG.atWarn().addKeyValue("host", target.host()).log("cannot resolve a member found in DNS");
+            isUncertain = true;
             return null;
         }
     }

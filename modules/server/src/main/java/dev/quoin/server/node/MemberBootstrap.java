@@ -5,6 +5,7 @@ import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.PeerTransport;
 import dev.quoin.control.admission.Applicant;
 import dev.quoin.control.admission.Applicant.State;
+import dev.quoin.control.admission.Verdict;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.node.start.Admission;
 import dev.quoin.node.start.BootstrapPlan;
@@ -12,6 +13,7 @@ import dev.quoin.node.start.NotStartedException;
 import dev.quoin.node.start.RepairState;
 import dev.quoin.node.start.StartOptions;
 import dev.quoin.server.config.NodeOptions;
+import dev.quoin.server.config.StartWait;
 import dev.quoin.server.config.UrlEquality;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -39,9 +41,18 @@ record MemberBootstrap(
     }
 
     BootstrapPlan plan(Applicant applicant) {
-        UrlEquality equality = UrlEquality.retrying();
+        return StartWait.until(() -> attempt(applicant, UrlEquality.retrying()));
+    }
+
+    private BootstrapPlan attempt(Applicant applicant, UrlEquality equality) {
         if (repair == null || applicant.state() == State.NEW) {
-            options.checkBootstrap(equality);
+            try {
+                options.checkBootstrap(equality);
+            } catch (ConfigException e) {
+                throw equality.lookupFailures().isEmpty()
+                        ? e
+                        : new StartWait.NotYetException(String.valueOf(e.getMessage()));
+            }
         }
         // A member without peers does not wait, so a signal need not interrupt it.
         CompletableFuture<?> stop =
@@ -55,13 +66,13 @@ record MemberBootstrap(
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
-        try {
-            return admission.plan();
-        } catch (ConfigException e) {
-            throw equality.lookupFailures().isEmpty()
-                    ? e
-                    : new ConfigException(e.getMessage() + equality.lookupFailures());
+        // URLs that could not be resolved are not known to differ.
+        if (admission.result().join() instanceof Verdict.Refuse(Verdict.Cause cause, String reason)
+                && cause == Verdict.Cause.OTHER_MEMBERS
+                && !equality.lookupFailures().isEmpty()) {
+            throw new StartWait.NotYetException(reason + equality.lookupFailures());
         }
+        return admission.plan();
     }
 
     private @Nullable RepairState repairState() {

@@ -77,6 +77,7 @@ public final class NodeProcess {
                     .addKeyValue("path", copy.where())
                     .log("a copy replaces the bundled plugin; remove the copy to use the bundled version");
         }
+        ListenAddresses.await(options.urls(), providers.transportUrls(settings));
         options = discovered(options, plugins);
         StopSignal signal = new StopSignal();
         boolean removed;

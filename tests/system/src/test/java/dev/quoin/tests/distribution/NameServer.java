@@ -18,6 +18,7 @@ final class NameServer implements AutoCloseable {
     private static final int HEADER = 12;
     private static final int RESPONSE = 0x8180;
     private static final int NO_SUCH_NAME = 3;
+    private static final int SERVER_FAILURE = 2;
     private static final int SRV = 33;
     private static final int IN = 1;
     /** A DNS compression pointer to the name in the question section. */
@@ -25,6 +26,8 @@ final class NameServer implements AutoCloseable {
 
     private final Map<String, List<Target>> targets = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+
+    private volatile boolean failing;
 
     private record Target(String host, int port) {}
 
@@ -35,6 +38,11 @@ final class NameServer implements AutoCloseable {
     /** Returns the provider URL for the JDK's DNS client. */
     String url() {
         return "dns://127.0.0.1:" + socket.getLocalPort();
+    }
+
+    /** Sets whether all queries get SERVFAIL, as from a resolver whose upstream link is down. */
+    void setFailing(boolean fails) {
+        failing = fails;
     }
 
     /** Adds an SRV record for a port on localhost. */
@@ -72,7 +80,7 @@ final class NameServer implements AutoCloseable {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.write(question, 0, 2);
-        out.writeShort(RESPONSE | (found.isEmpty() ? NO_SUCH_NAME : 0));
+        out.writeShort(RESPONSE | (failing ? SERVER_FAILURE : found.isEmpty() ? NO_SUCH_NAME : 0));
         out.writeShort(1);
         out.writeShort(found.size());
         out.writeInt(0);

@@ -95,6 +95,23 @@ class SrvDiscoveryIT {
     }
 
     @Test
+    void waitsWhileNameServerFails() throws Exception {
+        int port = freePort();
+        names.add("_etcd-server._tcp.example.test", port);
+        names.setFailing(true);
+        Process node = command("example.test", "http://127.0.0.1:" + port).start();
+        try (BufferedReader lines = node.errorReader()) {
+            assertThat(lines.lines().anyMatch(line -> line.contains("waiting to start")))
+                    .isTrue();
+            names.setFailing(false);
+            assertThat(lines.lines().anyMatch(line -> line.contains("found a member in DNS")))
+                    .isTrue();
+        } finally {
+            node.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
     void reportsDiscoveryErrorsInOneLine() throws Exception {
         int port = freePort();
         refused(

@@ -99,11 +99,6 @@ class PeerMistakesIT {
                     "PeerURLs: no match found");
             tryJoin("duplicate peer URL", ports, there + ",b=" + spec.ports().peerUrl(), "has duplicate url");
             Ports nobody = Ports.free();
-            tryJoin(
-                    "no reachable peer",
-                    ports,
-                    "node=" + nobody.peerUrl() + "," + here,
-                    "cannot fetch cluster info from peer urls");
             tryStart(
                     "a new cluster with a URL that it does not advertise",
                     member(ports, "b=" + nobody.peerUrl(), "new"),

@@ -65,7 +65,7 @@ public final class Member {
     private volatile @Nullable Incarnation process;
     private volatile boolean hidden;
     private volatile boolean mayDiverge;
-    private volatile boolean foundsAlone;
+    private volatile List<Member> initialCluster = List.of();
 
     /** The process that was running when the log's table was last replaced. */
     private @Nullable Incarnation onReplacedLog;
@@ -150,12 +150,17 @@ public final class Member {
     /** Sets {@code --initial-cluster} for later processes. */
     void setInitialCluster(List<Member> members) {
         flag("--initial-cluster", Cluster.initialCluster(members));
-        foundsAlone = members.equals(List.of(this));
+        initialCluster = List.copyOf(members);
     }
 
     /** Returns true if {@code --initial-cluster} lists no other member. */
     public boolean foundsAlone() {
-        return foundsAlone;
+        return initialCluster.equals(List.of(this));
+    }
+
+    /** Returns true if {@code --initial-cluster} lists another one of the given members. */
+    public boolean listsPeerAmong(List<Member> members) {
+        return initialCluster.stream().anyMatch(peer -> peer != this && members.contains(peer));
     }
 
     /** Returns the metrics in Prometheus' text format. */

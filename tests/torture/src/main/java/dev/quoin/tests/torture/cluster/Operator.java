@@ -37,9 +37,8 @@ public final class Operator {
     private static final List<String> WIPE_REFUSALS = List.of(
             "has already been bootstrapped",
             "names no other member to repair it from",
-            // A member that once joined may have an outdated --initial-cluster, or peers that another fault affects.
+            // A member that once joined may have an outdated --initial-cluster.
             "error validating peerURLs",
-            "cannot fetch cluster info from peer urls",
             "the shared log holds only recent writes");
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);

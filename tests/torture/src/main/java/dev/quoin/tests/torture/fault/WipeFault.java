@@ -64,6 +64,10 @@ final class WipeFault {
 
     private static void restartEmpty(Round round, Member victim) {
         round.impaired.add(victim);
+        if (!victim.foundsAlone() && !victim.listsPeerAmong(round.cluster.servers())) {
+            // The member would wait for peers that have all been replaced.
+            round.operator.updateInitialCluster(victim);
+        }
         victim.kill();
         victim.wipe();
         victim.setMayFail(true);
