@@ -161,6 +161,9 @@ spec:
             requests:
               cpu: 250m
               memory: 1Gi
+          # The member reads its memory limit only at startup.
+          resizePolicy:
+            - { resourceName: memory, restartPolicy: RestartContainer }
           # A member does not listen while it waits for a repair or for other founders, and a restart would only delay it.
           startupProbe:
             httpGet: { path: /livez, port: metrics }

@@ -27,6 +27,7 @@ skipChecksInRevision: 0
 podSecurityContext: {}
 
 # A member uses half of the memory limit, but at least 1 GiB if that fits in 7/8 of the limit. --memory overrides this.
+# An in-place resize of the memory restarts the container, so resize one pod at a time.
 resources:
   requests: { cpu: 250m, memory: 1Gi }
   limits: { memory: 1Gi }

@@ -139,6 +139,9 @@ spec:
             {{- end }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
+          # The member reads its memory limit only at startup.
+          resizePolicy:
+            - { resourceName: memory, restartPolicy: RestartContainer }
           # A member does not listen while it waits for a repair or for other founders, and a restart would only delay it.
           startupProbe:
             httpGet: { path: /livez, port: metrics }

@@ -37,6 +37,14 @@ class ChartIT {
                 .containsExactlyInAnyOrderElementsOf(Manifest.documents(made));
     }
 
+    /** A member that kept its budget under a lower limit could be killed by the kernel. */
+    @Test
+    void memoryResizeRestartsTheMember() throws IOException {
+        assertThat(Manifest.of(RENDERED, "StatefulSet").container())
+                .containsEntry(
+                        "resizePolicy", List.of(Map.of("resourceName", "memory", "restartPolicy", "RestartContainer")));
+    }
+
     /** Overrides the replica count, the storage class and the flags. */
     @Test
     void chartAppliesValues() {

@@ -39,7 +39,8 @@ record Manifest(Map<String, Object> document) {
         return map(document.get(name));
     }
 
-    private Map<String, Object> container() {
+    /** Returns the member's container. */
+    Map<String, Object> container() {
         return container("containers");
     }
 
