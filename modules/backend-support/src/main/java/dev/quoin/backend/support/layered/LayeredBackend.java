@@ -329,9 +329,27 @@ public final class LayeredBackend implements StorageBackend {
     @Override
     public void reclaim() {
         lifecycle.during(() -> {
+            // The engine can release only the records whose deletions it has received.
+            if (!flushIfItFits()) {
+                // Earlier deletions may free enough space for the flush.
+                base.reclaim();
+                flush();
+            }
             base.reclaim();
             return 0;
         });
+    }
+
+    private boolean flushIfItFits() {
+        try {
+            flush();
+            return true;
+        } catch (StorageException e) {
+            if (e.kind() != StorageException.Kind.FULL) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     @Override
