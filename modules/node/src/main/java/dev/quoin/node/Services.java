@@ -4,6 +4,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
+import dev.quoin.control.corruption.RunningHash;
 import dev.quoin.control.membership.ClusterService;
 import dev.quoin.control.membership.MemberControl;
 import dev.quoin.control.membership.PromotionService;
@@ -174,7 +175,7 @@ final class Services {
         leases();
         users();
         members();
-        maintenance(parts.add(new Defragmenter(host, storage.backend)));
+        maintenance(parts.add(new Defragmenter(host, storage.backend, new RunningHash(storage.hashes)::holdsView)));
         quotas();
         new HealthService().register(pipeline);
         new ReflectionService(pipeline).register();

@@ -12,6 +12,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.response.CallResponses;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,15 +26,24 @@ import org.slf4j.LoggerFactory;
 public final class Defragmenter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Defragmenter.class);
     private static final int INBOX = 2;
+    private static final long HASH_POLL_NANOS = 10_000_000;
 
     private final StorageBackend backend;
+    private final BooleanSupplier isHashing;
     private final Agent worker;
     private final Clock clock;
     private final Meters.Histogram durations;
     private final Meters.Gauge inFlight;
     private List<Consumer<@Nullable StorageException>> waiting = new ArrayList<>();
 
-    public Defragmenter(Host host, StorageBackend backend) {
+    /**
+     * Starts the thread.
+     *
+     * @param isHashing true while the member hashes its store. A run waits for that, because the hash of a compaction
+     *     reads a view from before it, which keeps every compacted version on disk.
+     */
+    public Defragmenter(Host host, StorageBackend backend, BooleanSupplier isHashing) {
+        this.isHashing = isHashing;
         this.backend = backend;
         this.clock = host.clock();
         this.durations = host.meters()
@@ -76,6 +86,10 @@ public final class Defragmenter implements AutoCloseable {
     }
 
     private void runOnce() {
+        if (isHashing.getAsBoolean()) {
+            worker.schedule(HASH_POLL_NANOS, this::runOnce);
+            return;
+        }
         List<Consumer<@Nullable StorageException>> served = take();
         StorageException failure = reclaim();
         served.forEach(reply -> reply.accept(failure));

@@ -16,6 +16,7 @@ import dev.quoin.testkit.host.SimHost;
 import dev.quoin.testkit.storage.memory.MemoryBackendProvider;
 import dev.quoin.tests.simulated.fixture.WatchedBackend;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ class DefragmentationTest {
     private final SimHost host = SimHost.alone(1);
     private final Agent loop = host.startAgent("loop", 16, () -> {});
     private final StorageBackend backend = new WatchedBackend(open(), () -> {}, () -> reclaims(), () -> {});
-    private final Defragmenter defragmenter = new Defragmenter(host, backend);
+    private boolean isHashing;
+    private final Defragmenter defragmenter = new Defragmenter(host, backend, () -> isHashing);
     private Runnable during = () -> {};
     private int turns;
 
@@ -53,6 +55,18 @@ class DefragmentationTest {
         host.simulation().runUntilIdle();
         assertThat(turns).isEqualTo(2);
         assertThat(late).allSatisfy(call -> assertThat(call.status()).isEqualTo(StatusCode.OK));
+    }
+
+    @Test
+    void waitsForTheHashOfACompaction() {
+        isHashing = true;
+        RecordedCall call = query();
+        host.simulation().runFor(Duration.ofSeconds(1));
+        assertThat(turns).isZero();
+        isHashing = false;
+        host.simulation().runFor(Duration.ofSeconds(1));
+        assertThat(turns).isEqualTo(1);
+        assertThat(call.status()).isEqualTo(StatusCode.OK);
     }
 
     @Test
