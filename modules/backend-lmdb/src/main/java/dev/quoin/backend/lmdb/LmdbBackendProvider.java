@@ -38,7 +38,7 @@ public final class LmdbBackendProvider implements StorageBackendProvider {
 
     @Override
     public Set<StorageCapability> capabilities() {
-        return EnumSet.of(StorageCapability.CHECKPOINT);
+        return EnumSet.of(StorageCapability.CHECKPOINT, StorageCapability.RECLAIM);
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class LmdbBackendProvider implements StorageBackendProvider {
         LmdbConfig read = LmdbConfig.from(config).fitting();
         Lmdb lmdb = NativeLibrary.load(read.nativeLibraryDir());
         Path directory = context.directory().toAbsolutePath().normalize();
-        LmdbStore store = open(lmdb, read, directory, context.tables());
+        ReplaceableStore store = open(lmdb, read, directory, context.tables());
         return new LayeredBackend(directory.toString(), store, context.tables().size(), read.memtableSize());
     }
 
@@ -54,11 +54,11 @@ public final class LmdbBackendProvider implements StorageBackendProvider {
      * Opens the store, halving the map size until the data file can be mapped. It is not enough to test a size with an
      * anonymous mapping first. Some systems allow an anonymous mapping but refuse a file mapping of the same size.
      */
-    private static LmdbStore open(Lmdb lmdb, LmdbConfig config, Path directory, List<Table> tables) {
+    private static ReplaceableStore open(Lmdb lmdb, LmdbConfig config, Path directory, List<Table> tables) {
         LmdbConfig tried = config;
         while (true) {
             try {
-                return LmdbStore.open(lmdb, tried, directory, tables);
+                return new ReplaceableStore(lmdb, tried, directory, tables);
             } catch (AddressSpaceException e) {
                 if (!tried.canBeSmaller()) {
                     throw new StorageException(StorageException.Kind.IO, String.valueOf(e.getMessage()), e);

@@ -17,29 +17,32 @@ import dev.quoin.backend.lmdb.page.PageChecksums;
 import dev.quoin.backend.lmdb.page.Pages;
 import dev.quoin.backend.lmdb.page.Tree;
 import dev.quoin.backend.lmdb.page.TreeDiff;
-import dev.quoin.backend.support.DirectoryLock;
 import dev.quoin.backend.support.PendingWrites;
 import dev.quoin.backend.support.StorageErrors;
 import dev.quoin.backend.support.Volume;
-import dev.quoin.backend.support.layered.BaseStore;
 import dev.quoin.backend.support.layered.BaseView;
 import dev.quoin.backend.support.layered.Memtable;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The on-disk store beneath the memtable. Writes go through LMDB, which syncs on each commit. Reads go through
  * {@link Pages}.
  */
-final class LmdbStore implements BaseStore {
+final class LmdbStore implements AutoCloseable {
     private static final int MIN_PAGES = 4096;
     /** Minimum number of bytes that a write adds to {@link Memtable#lastBytes}. */
     private static final int MIN_WRITE_BYTES = 64;
@@ -47,16 +50,16 @@ final class LmdbStore implements BaseStore {
     private final Path directory;
     private final SpaceReserve volume = new SpaceReserve("the volume of the store");
     private final SpaceReserve sizeLimit = new SpaceReserve("the space within --lmdb-max-size");
-    private final DirectoryLock lock;
     private final PageChecksums sums;
     private final Environment environment;
     private final long maxSize;
-    private final int maxClientViews;
     private final Pages pages;
     private final int[] databases;
     private final int metaDatabase;
     private final List<Table> tables;
     private final LongKeys.Node[] tries;
+    /** The name of each table's tree. */
+    private final byte[][] treeOf;
     /** The sorted names of the tables, for {@link Names#CONVERTED}. */
     private final byte[] tableNames;
 
@@ -70,21 +73,20 @@ final class LmdbStore implements BaseStore {
 
     private LmdbStore(
             Path directory,
-            DirectoryLock lock,
             PageChecksums sums,
             Environment environment,
             @Nullable DataFile found,
             List<Table> tables,
             LmdbConfig config) {
         this.directory = directory;
-        this.lock = lock;
         this.sums = sums;
         this.environment = environment;
         this.maxSize = config.maxSize();
-        this.maxClientViews = config.readers();
         this.tables = tables;
         this.tries = new LongKeys.Node[tables.size()];
         tables.forEach(table -> tries[table.ordinal()] = LongKeys.Node.root(Names.of(table)));
+        this.treeOf = new byte[tables.size()][];
+        tables.forEach(table -> treeOf[table.ordinal()] = Names.of(table));
         this.tableNames = String.join(
                         ",", tables.stream().map(Table::name).sorted().toList())
                 .getBytes(StandardCharsets.US_ASCII);
@@ -99,13 +101,17 @@ final class LmdbStore implements BaseStore {
         sums.allocateTail(before.lastPage() + 1);
         this.databases = new int[tables.size()];
         this.metaDatabase = openDatabases(before);
-        this.slots = new ReadSlots(environment, maxClientViews + StorageBackend.RESERVED_VIEWS);
+        this.slots = new ReadSlots(environment, config.readers() + StorageBackend.RESERVED_VIEWS);
         this.state = readState(pages.newestMeta());
         convertBuckets();
     }
 
-    static LmdbStore open(Lmdb lmdb, LmdbConfig config, Path directory, List<Table> tables) {
-        DirectoryLock lock = DirectoryLock.acquire(directory);
+    /**
+     * Opens the store in a directory that the caller has locked.
+     *
+     * @param otherTrees the number of trees that {@link #repeat} may write beyond those of the tables
+     */
+    static LmdbStore open(Lmdb lmdb, LmdbConfig config, Path directory, List<Table> tables, int otherTrees) {
         PageChecksums sums = null;
         Environment environment = null;
         try {
@@ -117,9 +123,9 @@ final class LmdbStore implements BaseStore {
             if (found == null) {
                 DataFile.create(directory, mapped);
             }
-            environment = Environment.open(lmdb, directory, mapped, tables.size() + 2, readers);
+            environment = Environment.open(lmdb, directory, mapped, tables.size() + 2 + otherTrees, readers);
             syncFiles(directory);
-            return new LmdbStore(directory, lock, sums, environment, found, tables, config);
+            return new LmdbStore(directory, sums, environment, found, tables, config);
         } catch (RuntimeException | Error e) {
             if (environment != null) {
                 environment.close();
@@ -127,7 +133,6 @@ final class LmdbStore implements BaseStore {
             if (sums != null) {
                 sums.close();
             }
-            lock.close();
             throw e;
         }
     }
@@ -244,8 +249,8 @@ final class LmdbStore implements BaseStore {
             BucketConversion conversion = new BucketConversion(pages);
             while (conversion.hasMore(state.roots[ordinal])) {
                 transact(BucketConversion.STEP_BYTES, txn -> {
-                    TreeWriter tree = tableTree(txn, ordinal);
-                    conversion.step(tree, new TableWriter(pages, tries[ordinal], tree, longTree(txn)));
+                    TreeWriter tree = tableTree(txn, ordinal, _ -> {});
+                    conversion.step(tree, new TableWriter(pages, tries[ordinal], tree, longTree(txn, _ -> {})));
                 });
             }
         }
@@ -258,24 +263,20 @@ final class LmdbStore implements BaseStore {
                 .array());
     }
 
-    @Override
-    public long appliedIndex() {
+    long appliedIndex() {
         long node = Tree.find(pages, state.metaRoot, Names.APPLIED);
         return node < 0 ? 0 : pages.value(node).asByteBuffer().getLong();
     }
 
-    @Override
-    public BaseView openView() {
+    BaseView openView() {
         return view(slots.take());
     }
 
-    @Override
-    public int maxClientViews() {
-        return maxClientViews;
+    boolean hasViews() {
+        return slots.isAnyTaken();
     }
 
-    @Override
-    public BaseView openWriterView() {
+    BaseView openWriterView() {
         return view(slots.takeForWriter());
     }
 
@@ -285,11 +286,11 @@ final class LmdbStore implements BaseStore {
         return new LmdbView(pages, tries, state, slots, slot);
     }
 
-    @Override
-    public void apply(Memtable writes, long appliedIndex) {
+    /** Applies a memtable, and passes the resulting writes to the journal. If it throws, they may be uncommitted. */
+    void apply(Memtable writes, long appliedIndex, Consumer<TreeWrite> journal) {
         requireBound(writes);
         try {
-            write(writes, appliedIndex);
+            write(writes, appliedIndex, journal);
         } catch (StorageException e) {
             // If only the checksums did not fit, the rows are committed, and must not get the old applied index.
             if (e.kind() != StorageException.Kind.FULL
@@ -298,7 +299,7 @@ final class LmdbStore implements BaseStore {
                 throw e;
             }
             releaseFreedPages();
-            write(writes, appliedIndex);
+            write(writes, appliedIndex, journal);
         }
     }
 
@@ -312,11 +313,12 @@ final class LmdbStore implements BaseStore {
         releasingTxnId = state.meta.txnId();
     }
 
-    private void write(Memtable writes, long appliedIndex) {
+    private void write(Memtable writes, long appliedIndex, Consumer<TreeWrite> journal) {
         transact(writes.lastBytes(), txn -> {
-            TreeWriter longKeys = longTree(txn);
+            TreeWriter longKeys = longTree(txn, journal);
             for (int ordinal = 0; ordinal < writes.tables(); ordinal++) {
-                TableWriter rows = new TableWriter(pages, tries[ordinal], tableTree(txn, ordinal), longKeys);
+                TreeWriter tree = tableTree(txn, ordinal, journal);
+                TableWriter rows = new TableWriter(pages, tries[ordinal], tree, longKeys);
                 writes.forEach(
                         ordinal,
                         (key, value) ->
@@ -327,23 +329,67 @@ final class LmdbStore implements BaseStore {
         });
     }
 
+    /** Returns the names of all trees that hold rows, including those of tables that are not open. */
+    List<byte[]> treeNames() {
+        List<byte[]> names = new ArrayList<>();
+        Tree.forEach(
+                pages,
+                state.meta.main().root(),
+                node -> names.add(pages.key(node).toArray(ValueLayout.JAVA_BYTE)));
+        names.removeIf(name -> Arrays.equals(name, Names.META));
+        return names;
+    }
+
+    long root(byte[] tree) {
+        return Names.find(pages, state.meta, tree).root();
+    }
+
+    Pages pages() {
+        return pages;
+    }
+
+    /** Commits writes that come from another store's trees. */
+    void repeat(List<TreeWrite> writes, long appliedIndex) {
+        transact(writes.stream().mapToLong(LmdbStore::bytes).sum(), txn -> {
+            Map<byte[], TreeWriter> trees = new TreeMap<>(Arrays::compare);
+            for (TreeWrite write : writes) {
+                trees.computeIfAbsent(write.tree(), name -> tree(txn, name, _ -> {}))
+                        .write(write.key(), write.value());
+            }
+            writeMeta(txn, appliedIndex);
+        });
+    }
+
+    /** Estimates the bytes that a write takes. */
+    static long bytes(TreeWrite write) {
+        MemorySegment value = write.value();
+        return MIN_WRITE_BYTES + write.key().length + (value == null ? 0 : value.byteSize());
+    }
+
     private void writeMeta(WriteTransaction txn, long appliedIndex) {
-        TreeWriter meta = new TreeWriter(pages, state.metaRoot, txn, () -> metaDatabase);
+        TreeWriter meta = new TreeWriter(pages, Names.META, state.metaRoot, txn, () -> metaDatabase, _ -> {});
         byte[] index = ByteBuffer.allocate(Long.BYTES).putLong(appliedIndex).array();
         meta.write(Names.APPLIED, MemorySegment.ofArray(index));
         meta.write(Names.CONVERTED, converted(state.meta.txnId() + 1));
     }
 
-    private TreeWriter tableTree(WriteTransaction txn, int ordinal) {
-        return new TreeWriter(pages, state.roots[ordinal], txn, () -> databases[ordinal]);
+    private TreeWriter tableTree(WriteTransaction txn, int ordinal, Consumer<TreeWrite> journal) {
+        return new TreeWriter(pages, treeOf[ordinal], state.roots[ordinal], txn, () -> databases[ordinal], journal);
     }
 
-    /** Returns the writer for long keys. The store keeps format 1 until the first of them is written. */
-    private TreeWriter longTree(WriteTransaction txn) {
-        return new TreeWriter(pages, state.longRoot, txn, () -> {
-            sums.requireLongKeysFormat();
-            return txn.openDatabase(Names.LONG);
-        });
+    private TreeWriter longTree(WriteTransaction txn, Consumer<TreeWrite> journal) {
+        return tree(txn, Names.LONG, journal);
+    }
+
+    /** Returns the writer for any tree. The store keeps format 1 until the first long key is written. */
+    private TreeWriter tree(WriteTransaction txn, byte[] name, Consumer<TreeWrite> journal) {
+        IntSupplier opener = () -> {
+            if (Arrays.equals(name, Names.LONG)) {
+                sums.requireLongKeysFormat();
+            }
+            return txn.openDatabase(name);
+        };
+        return new TreeWriter(pages, name, root(name), txn, opener, journal);
     }
 
     /** Runs and commits a transaction that writes about the given number of bytes. */
@@ -401,8 +447,7 @@ final class LmdbStore implements BaseStore {
         return MIN_PAGES + Math.min(bytes / MIN_WRITE_BYTES, before.usedPages) + 4 * bytes / Pages.SIZE;
     }
 
-    @Override
-    public long diskBytes() {
+    long diskBytes() {
         try {
             return (state.meta.lastPage() + 1) * Pages.SIZE + Files.size(directory.resolve(PageChecksums.NAME));
         } catch (IOException e) {
@@ -410,8 +455,7 @@ final class LmdbStore implements BaseStore {
         }
     }
 
-    @Override
-    public long inUseBytes() {
+    long inUseBytes() {
         return state.usedPages * Pages.SIZE;
     }
 
@@ -419,21 +463,14 @@ final class LmdbStore implements BaseStore {
      * Returns the available bytes, including freed pages. Like {@link Volume}, this keeps part of the size limit in
      * reserve.
      */
-    @Override
-    public long room() {
+    long room() {
         long free = fileBytes() - inUseBytes();
         long left = sizeLimit.available(maxSize - inUseBytes(), Volume.kept(maxSize));
         long reserve = Volume.kept(directory.toFile().getTotalSpace());
         return Math.min(left, volume.available(Volume.usable(directory) + free, reserve));
     }
 
-    @Override
-    public long memoryBytes() {
-        return 0;
-    }
-
-    @Override
-    public void checkpoint(Path target) {
+    void checkpoint(Path target) {
         Path copy = target.toAbsolutePath().normalize();
         try {
             Files.createDirectory(copy);
@@ -458,6 +495,5 @@ final class LmdbStore implements BaseStore {
         slots.close();
         environment.close();
         sums.close();
-        lock.close();
     }
 }

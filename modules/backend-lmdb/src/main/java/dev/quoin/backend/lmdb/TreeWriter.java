@@ -4,6 +4,7 @@ import dev.quoin.backend.lmdb.lib.WriteTransaction;
 import dev.quoin.backend.lmdb.page.Pages;
 import dev.quoin.backend.lmdb.page.Tree;
 import java.lang.foreign.MemorySegment;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +14,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class TreeWriter {
     private final Pages pages;
+    private final byte[] name;
     private final long root;
     private final WriteTransaction txn;
     private final IntSupplier opener;
+    private final Consumer<TreeWrite> journal;
     private int database = -1;
 
-    /** Creates a writer. {@code opener} returns the tree's handle, and is called before the first write. */
-    TreeWriter(Pages pages, long root, WriteTransaction txn, IntSupplier opener) {
+    /**
+     * Creates a writer.
+     *
+     * @param opener returns the tree's handle, and is called before the first write
+     * @param journal receives each write
+     */
+    TreeWriter(
+            Pages pages, byte[] name, long root, WriteTransaction txn, IntSupplier opener, Consumer<TreeWrite> journal) {
+        this.name = name;
+        this.journal = journal;
         this.pages = pages;
         this.root = root;
         this.txn = txn;
@@ -42,5 +53,6 @@ final class TreeWriter {
         } else {
             txn.put(database, key, value);
         }
+        journal.accept(new TreeWrite(name, key, value));
     }
 }

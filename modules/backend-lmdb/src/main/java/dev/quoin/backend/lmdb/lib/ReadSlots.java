@@ -54,6 +54,10 @@ public final class ReadSlots implements AutoCloseable {
         return latest;
     }
 
+    public synchronized boolean isAnyTaken() {
+        return taken > 0;
+    }
+
     public synchronized void give(Slot slot) {
         taken--;
         slot.views--;

@@ -105,9 +105,9 @@ class ToolsOnFullDiskIT {
         failsAndCanBeRepeated(command + KEYS, FREE_KIB);
     }
 
-    /** Defragmentation works in place, so it may succeed with little space. LMDB does not defragment. */
+    /** Defragmentation may succeed with little space. */
     @ParameterizedTest
-    @CsvSource({"rocksdb, false", "rocksdb, true", "mapdb, false"})
+    @CsvSource({"rocksdb, false", "rocksdb, true", "lmdb, false", "lmdb, true", "mapdb, false"})
     void defragKeepsTheData(String backend, boolean encrypted) {
         Optional<SmallDisk> mounted = SmallDisk.mount(target, 256);
         assumeTrue(mounted.isPresent(), SmallDisk.NOT_ALLOWED);
