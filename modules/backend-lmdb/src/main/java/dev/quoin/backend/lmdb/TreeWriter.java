@@ -28,7 +28,12 @@ final class TreeWriter {
      * @param journal receives each write
      */
     TreeWriter(
-            Pages pages, byte[] name, long root, WriteTransaction txn, IntSupplier opener, Consumer<TreeWrite> journal) {
+            Pages pages,
+            byte[] name,
+            long root,
+            WriteTransaction txn,
+            IntSupplier opener,
+            Consumer<TreeWrite> journal) {
         this.name = name;
         this.journal = journal;
         this.pages = pages;

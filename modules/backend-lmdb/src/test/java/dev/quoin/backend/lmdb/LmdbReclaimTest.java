@@ -107,7 +107,8 @@ class LmdbReclaimTest {
         try (WriteTxn txn = backend.begin()) {
             for (int i = 0; i < count; i++) {
                 int number = random.nextInt(KEYS);
-                String key = (number % 2 == 0 ? "" : "%04d".formatted(number % 500).repeat(150)) + number;
+                String key =
+                        (number % 2 == 0 ? "" : "%04d".formatted(number % 500).repeat(150)) + number;
                 if (random.nextInt(4) == 0) {
                     txn.delete(table, key.getBytes(US_ASCII));
                     expected.remove(key);

@@ -29,7 +29,10 @@ record MemberState(long revision, int hash, List<String> keys, List<Long> leases
                     .call(EtcdMethods.LEASE_LEASES, LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.class)
                     .getLeasesList();
             List<String> users = client.api()
-                    .call(EtcdMethods.AUTH_USER_LIST, AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.class)
+                    .call(
+                            EtcdMethods.AUTH_USER_LIST,
+                            AuthUserListRequest.getDefaultInstance(),
+                            AuthUserListResponse.class)
                     .getUsersList();
             return new MemberState(
                     revision,

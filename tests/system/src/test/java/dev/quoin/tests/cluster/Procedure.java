@@ -115,7 +115,11 @@ enum Procedure {
         member.stop();
 
         Path imported = run.file("imported");
-        run.utl("import", "--from-etcd=" + exported, "--data-dir=" + imported, "--backend=" + run.storage().backend());
+        run.utl(
+                "import",
+                "--from-etcd=" + exported,
+                "--data-dir=" + imported,
+                "--backend=" + run.storage().backend());
         start(member, ServerProgram.underTest(), imported);
         state.requireOn(member);
         run.requireInService(member);
@@ -132,7 +136,11 @@ enum Procedure {
         for (Storage next : List.of(run.storage().onNextBackend(), run.storage())) {
             member.stop();
             Path copy = run.file(next.backend());
-            run.utl("migrate", "--from-dir=" + member.spec().dataDir(), "--to-dir=" + copy, "--to-backend=" + next.backend());
+            run.utl(
+                    "migrate",
+                    "--from-dir=" + member.spec().dataDir(),
+                    "--to-dir=" + copy,
+                    "--to-backend=" + next.backend());
             run.change(member, next);
             start(member, member.spec().program(), copy);
             state.requireOn(member);

@@ -178,7 +178,8 @@ final class ProcedureRun implements AutoCloseable {
     /** Restores a new member with the given command and the member's variables, and starts it. */
     Member restore(String... words) {
         Member member = cluster(1).get(0);
-        utlWithVariables(Stream.concat(Stream.of(words), member.spec().restoreFlags().stream()).toArray(String[]::new));
+        utlWithVariables(Stream.concat(Stream.of(words), member.spec().restoreFlags().stream())
+                .toArray(String[]::new));
         member.start();
         return member;
     }
