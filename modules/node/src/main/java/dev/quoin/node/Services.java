@@ -4,7 +4,6 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.transport.PageHandler;
 import dev.quoin.api.transport.Pages;
-import dev.quoin.control.corruption.RunningHash;
 import dev.quoin.control.membership.ClusterService;
 import dev.quoin.control.membership.MemberControl;
 import dev.quoin.control.membership.PromotionService;
@@ -175,7 +174,7 @@ final class Services {
         leases();
         users();
         members();
-        maintenance(parts.add(new Defragmenter(host, storage.backend, new RunningHash(storage.hashes)::holdsView)));
+        maintenance(parts.add(new Defragmenter(host, storage.backend, storage.hashes::isComputing)));
         quotas();
         new HealthService().register(pipeline);
         new ReflectionService(pipeline).register();

@@ -195,7 +195,8 @@ public final class HashKeeper implements AutoCloseable {
         return host;
     }
 
-    synchronized boolean isComputing() {
+    /** Returns true while a hash holds a view of the store. */
+    public synchronized boolean isComputing() {
         return computing != null;
     }
 
