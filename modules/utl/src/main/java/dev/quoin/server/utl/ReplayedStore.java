@@ -81,7 +81,7 @@ final class ReplayedStore implements AutoCloseable {
         try (LogReader log = engine.openLog(new FileDisk(true, sealing), path)) {
             LogTail tail = new LogTail(log, state.appliedIndex());
             String doubt = log.damage()
-                    .map(Throwable::getMessage)
+                    .map(damage -> String.valueOf(damage.getMessage()))
                     .orElse(tail.hasGap() ? "the log does not continue the store" : null);
             if (doubt != null) {
                 String reason = doubt + "; save another member if you can";
