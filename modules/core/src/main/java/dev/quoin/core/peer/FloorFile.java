@@ -107,7 +107,7 @@ final class FloorFile {
         rows.forEach(row -> content.put(encode(row)));
         try (DiskFile file = disk.open(path)) {
             file.write(content.flip(), 0);
-            long size = content.capacity() + (hasVerdict ? 1 : 0);
+            long size = content.capacity() + (hasVerdict ? 1L : 0L);
             if (file.size() != size) {
                 if (hasVerdict) {
                     // Otherwise a crash could leave the mark without its row.
