@@ -72,6 +72,8 @@ final class NewMember implements AutoCloseable {
         StorageBackend readOnly = new StoreHome(directory.store(), opener::openForReading).openWithoutCleanup();
         try {
             Restored.recover(readOnly);
+            // An encrypted store buffers its commits, so only a sync shows whether the recovery had to write.
+            readOnly.sync();
             return readOnly;
         } catch (StorageException e) {
             // A recovery or a conversion must write. Any other error occurs again.
