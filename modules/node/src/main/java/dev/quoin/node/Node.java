@@ -223,7 +223,7 @@ public final class Node implements AutoCloseable {
 
     /** Makes the cluster raise its revision before this member is ready. Must precede {@link #start}. */
     public void markRecovered() {
-        RecoveryMark.write(storage.store, environment.host().secrets().nextLong());
+        RecoveryMark.write(storage.store, environment.host().secrets().nextLong() | 1);
     }
 
     /** Runs a task when this member learns that it was removed from the cluster. */

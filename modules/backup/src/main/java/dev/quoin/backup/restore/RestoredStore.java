@@ -80,7 +80,7 @@ public final class RestoredStore {
         try (ReadView view = backend.openView()) {
             id = Objects.requireNonNull(ClusterHistory.of(view)).id();
         }
-        RecoveryMark.write(store, id);
+        RecoveryMark.write(store, id | 1);
     }
 
     /** Returns true if the cluster had a {@code CORRUPT} alarm at this point. */

@@ -28,7 +28,10 @@ import org.slf4j.LoggerFactory;
  * {@link ClockRevision}. Owned by the member's agent.
  */
 public final class RecoveryBump {
-    /** The peer RPC that sets the mark. Its request is the recovery's ID, and its response is empty. */
+    /**
+     * The peer RPC that sets the mark. Its request is the recovery's ID, or 0 to remove the mark. An empty request only
+     * checks the member's clock. The response is empty.
+     */
     public static final String RPC = "recovery-mark";
 
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryBump.class);
@@ -55,16 +58,34 @@ public final class RecoveryBump {
 
     /** Serves {@link #RPC}. Thread-safe. */
     public void mark(byte[] request, Completion<byte[]> response) {
-        if (request.length != Long.BYTES) {
-            response.failed(new ClusterException(Reason.REJECTED, "the request is malformed"));
-        } else if (!agent.offer(() -> mark(ByteBuffer.wrap(request).getLong(), response))) {
+        Runnable task = request.length == Long.BYTES
+                ? () -> mark(ByteBuffer.wrap(request).getLong(), response)
+                : () -> checkClock(response);
+        if (!agent.offer(task)) {
             response.failed(new ClusterException(Reason.STOPPED, "the member is busy or stopping"));
         }
     }
 
+    private void checkClock(Completion<byte[]> response) {
+        long now = clock.wallMillis();
+        if (isDone || ClockRevision.at(now) > store.revision()) {
+            response.done(Keys.EMPTY);
+        } else {
+            response.failed(new ClusterException(
+                    Reason.REJECTED,
+                    "its clock shows " + Instant.ofEpochMilli(now) + ", and passes its revision only at "
+                            + whenClockPasses(now) + "; set the time"));
+        }
+    }
+
+    private Instant whenClockPasses(long now) {
+        return Instant.ofEpochMilli(now).plus(ClockRevision.untilAbove(store.revision(), now));
+    }
+
     private void mark(long id, Completion<byte[]> response) {
-        if (isDone) {
-            response.failed(new ClusterException(Reason.REJECTED, "it has served clients: restart it"));
+        if (isDone && id != RecoveryMark.NONE) {
+            response.failed(new ClusterException(
+                    Reason.REJECTED, "it has served clients since the loss; restart all members on an empty log"));
             return;
         }
         try {
@@ -124,10 +145,9 @@ public final class RecoveryBump {
         boolean isBehind = ClockRevision.at(now) <= store.revision();
         if (isBehind && !hasWarned) {
             hasWarned = true;
-            Instant time = Instant.ofEpochMilli(now);
             LOG.atWarn()
-                    .addKeyValue("clock", time)
-                    .addKeyValue("until", time.plus(ClockRevision.untilAbove(store.revision(), now)))
+                    .addKeyValue("clock", Instant.ofEpochMilli(now))
+                    .addKeyValue("until", whenClockPasses(now))
                     .addKeyValue("revision", store.revision())
                     .log("waiting for the clock, from which a recovered cluster takes its revision: set the time; if it"
                             + " is right, repeat the recovery with --bump-revision or --force-new-cluster-bump-amount");

@@ -25,12 +25,19 @@ public final class RecoveryMark {
         }
     }
 
-    /** Durably marks a store. Thread-safe; blocks until the current batch has ended. */
+    /**
+     * Durably marks a store, or with {@link #NONE} removes any mark. Thread-safe; blocks until the current batch has
+     * ended.
+     */
     public static void write(Store store, long id) {
         store.writer().lock();
         try (WriteTxn txn = store.backend().begin()) {
-            StoreMeta.RECOVERY.write(txn, id == NONE ? 1 : id);
-            StoreFormat.raise(txn, StoreFormat.WITH_RECOVERY_MARK);
+            if (id == NONE) {
+                remove(txn, read(txn));
+            } else {
+                StoreMeta.RECOVERY.write(txn, id);
+                StoreFormat.raise(txn, StoreFormat.WITH_RECOVERY_MARK);
+            }
             txn.commit(store.backend().appliedIndex());
         } finally {
             store.writer().unlock();

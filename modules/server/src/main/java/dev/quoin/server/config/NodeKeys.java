@@ -230,7 +230,7 @@ public final class NodeKeys {
                 .key(
                         "force-new-cluster-bump-amount",
                         ConfigType.INTEGER,
-                        "0",
+                        null,
                         "With --force-new-cluster, add this amount to the revision and mark the history as compacted."
                                 + " If not given, the member chooses a revision that the cluster has never used.",
                         ConfigRange.between("0", "1000000000000000"))

@@ -47,6 +47,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class RecoverLogCommand implements LogRecovery {
     private static final String FROM = "--from";
+    private static final String KEEP_ADVICE = ", or pass --keep-revision to every run of this recovery";
     private static final int MAX_MESSAGE_BYTES = 2 << 20;
     private static final String HELP = """
             Usage: quoin recover-log [--dry-run] [--from=ID] [--old-log-disabled] [--keep-revision]
@@ -68,7 +69,7 @@ public final class RecoverLogCommand implements LogRecovery {
     private final boolean dryRun;
     private final boolean oldLogDisabled;
     private final boolean keepsRevision;
-    private final long recoveryId = new SecureRandom().nextLong();
+    private final long recoveryId = new SecureRandom().nextLong() | 1;
     private final Map<Long, List<String>> urls = new TreeMap<>(Long::compareUnsigned);
 
     private RecoverLogCommand(
@@ -123,6 +124,9 @@ public final class RecoverLogCommand implements LogRecovery {
             RecoverLogCommand command =
                     new RecoverLogCommand(peers, out, source, dryRun, oldLogDisabled, keepsRevision);
             command.findMembers(options, settings.text("initial-cluster") != null);
+            if (!keepsRevision) {
+                command.requireAllCanBump();
+            }
             providers.consensus().recoverLog(command);
         }
     }
@@ -229,20 +233,37 @@ public final class RecoverLogCommand implements LogRecovery {
 
     @Override
     public void announceLoss(long member) {
-        if (keepsRevision) {
-            return;
-        }
         try {
-            call(
-                    member,
-                    RecoveryBump.RPC,
-                    ByteBuffer.allocate(Long.BYTES).putLong(recoveryId).array());
+            byte[] id = ByteBuffer.allocate(Long.BYTES)
+                    .putLong(keepsRevision ? 0 : recoveryId)
+                    .array();
+            call(member, RecoveryBump.RPC, id);
         } catch (ClusterException e) {
-            if (e.reason() == Reason.UNSUPPORTED) {
-                throw new ClusterException(
-                        Reason.REJECTED, "it cannot raise the revision: upgrade it, or pass --keep-revision", e);
+            if (!keepsRevision) {
+                throw new ClusterException(e.reason(), e.getMessage() + KEEP_ADVICE, e);
             }
-            throw e;
+            // An earlier build has no mark to remove.
+            if (e.reason() != Reason.UNSUPPORTED) {
+                throw e;
+            }
+        }
+    }
+
+    /** Fails before any member is marked, or joins a log with a bump, if one of them could not follow the bump. */
+    private void requireAllCanBump() {
+        for (long member : urls.keySet()) {
+            try {
+                call(member, RecoveryBump.RPC, new byte[0]);
+            } catch (ClusterException e) {
+                String problem = "member " + Long.toHexString(member) + " cannot raise the revision: ";
+                if (e.reason() == Reason.UNSUPPORTED) {
+                    throw new ConfigException(problem + "it runs an earlier build; upgrade it" + KEEP_ADVICE);
+                }
+                // The engine reports the members that are unreachable.
+                if (e.reason() == Reason.REJECTED) {
+                    throw new ConfigException(problem + e.getMessage() + KEEP_ADVICE);
+                }
+            }
         }
     }
 

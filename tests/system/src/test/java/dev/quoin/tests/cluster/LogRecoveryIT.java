@@ -2,10 +2,13 @@ package dev.quoin.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
+import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,18 +32,9 @@ class LogRecoveryIT {
             }
             ahead.stop();
 
-            onLog(members, "new").all().forEach(Member::launch);
-            members.all()
-                    .forEach(member -> Eventually.until(
-                            member + " refuses", () -> member.timesLogged("run quoin recover-log") > 0));
-            CommandResult result = new Command(List.of(
-                            ahead.spec().program().executable().toString(),
-                            "recover-log",
-                            "--old-log-disabled",
-                            "--consensus=shared-log",
-                            "--initial-cluster=" + members.initialCluster(),
-                            "--initial-advertise-peer-urls=" + behind.spec().advertisedPeerUrl()))
-                    .run("", Eventually.TIMEOUT);
+            loseLog(members);
+
+            CommandResult result = recover(members);
 
             assertThat(result.exitCode()).as(result.errors()).isZero();
             behind.awaitReady();
@@ -50,6 +44,32 @@ class LogRecoveryIT {
                 assertThat(raised).isGreaterThan(lastSeen);
                 assertThatThrownBy(() -> client.hash(lastSeen)).hasMessageContaining("compacted");
                 members.requireEqualHashes(raised);
+            }
+        }
+    }
+
+    @Test
+    void earlierBuildNeedsKeepRevision() {
+        assumeFalse(UpgradeIT.PREVIOUS.isEmpty(), "-Dquoin.former names no distribution");
+        List<ServerProgram> programs =
+                List.of(ServerProgram.underTest(), ServerProgram.quoin(UpgradeIT.PREVIOUS.getLast()));
+        try (Members members =
+                onLog(Members.initialMembers(directory, programs), "lost").start()) {
+            long revision;
+            try (MemberClient client = members.get(0).client()) {
+                revision = client.put("key", "value");
+            }
+            members.all().forEach(Member::stop);
+            loseLog(members);
+
+            assertThat(recover(members).toString())
+                    .startsWith("exit code 1")
+                    .contains("it runs an earlier build", "--keep-revision");
+            recover(members, "--keep-revision").expectSuccess();
+
+            for (Member member : members.all()) {
+                member.awaitReady();
+                assertThat(member.revision()).isEqualTo(revision);
             }
         }
     }
@@ -65,6 +85,25 @@ class LogRecoveryIT {
             assertThat(result.exitCode()).isEqualTo(1);
             assertThat(result.errors()).contains("restore a backup on a new log");
         }
+    }
+
+    private void loseLog(Members stopped) {
+        onLog(stopped, "new").all().forEach(Member::launch);
+        stopped.all()
+                .forEach(member ->
+                        Eventually.until(member + " refuses", () -> member.timesLogged("run quoin recover-log") > 0));
+    }
+
+    private static CommandResult recover(Members members, String... flags) {
+        List<String> words = new ArrayList<>(List.of(
+                ServerProgram.underTest().executable().toString(),
+                "recover-log",
+                "--old-log-disabled",
+                "--consensus=shared-log",
+                "--initial-cluster=" + members.initialCluster(),
+                "--initial-advertise-peer-urls=" + members.get(0).spec().advertisedPeerUrl()));
+        words.addAll(List.of(flags));
+        return new Command(words).run("", Eventually.TIMEOUT);
     }
 
     private Members onLog(Members members, String name) {

@@ -46,8 +46,11 @@ public final class RecoveryRun {
             tool.print("dry run: the cluster would continue from member " + source.name());
             return;
         }
-        if (!hasLog(source)) {
-            reports.forEach(this::announceLoss);
+        // An abandoned member with the source's seed followed the same log, so that log was rewound and not recovered.
+        if (!hasLog(source) || others.stream().anyMatch(other -> other.seedIndex() == source.seedIndex())) {
+            reports.stream()
+                    .sorted(Comparator.comparing(member -> !hasLog(member)))
+                    .forEach(this::announceLoss);
         }
         waiting.forEach(this::unbind);
         if (!hasLog(source)) {
@@ -168,7 +171,10 @@ public final class RecoveryRun {
         tool.print("member " + member.name() + " joins the new log");
     }
 
-    /** Even if all members agree, a crash may have undone a write that one of them had acknowledged. */
+    /**
+     * Even if all members agree, a crash may have undone a write that one of them had acknowledged. Members with a log
+     * come first, because they may refuse.
+     */
     private void announceLoss(MemberReport member) {
         try {
             tool.announceLoss(member.id());

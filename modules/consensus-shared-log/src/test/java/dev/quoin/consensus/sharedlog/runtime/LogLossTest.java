@@ -54,6 +54,7 @@ class LogLossTest {
     private final SimMember second = cluster.member(2);
     private final SimMember third = cluster.member(3);
     private final PeerTransport toolPeers = cluster.network().connect(9);
+    private final List<Long> announced = new ArrayList<>();
     private final List<String> output = new ArrayList<>();
     private boolean oldLogDisabled;
     private String interruptAt = "";
@@ -266,6 +267,7 @@ class LogLossTest {
         recover(0, false);
         write(third, "b");
         recover(0, false);
+        assertThat(announced).as("only the first real run").containsExactlyInAnyOrder(1L, 2L, 3L);
         crash(ahead, second, third);
         start(ahead, second, third);
         assertAllServe("a", "lost", "b");
@@ -301,11 +303,22 @@ class LogLossTest {
         start(ahead, second, third);
         assertThatThrownBy(() -> recover(0, false)).hasMessageContaining("--from=ID");
         assertThat(output.getLast()).endsWith("writes since then: 2 on member 2, 1 on member 1");
+        announced.clear();
         recover(2, false);
         trim();
         write(third, "z");
         assertThat(SimCluster.commandsOf(third)).containsExactly("a", "x", "y", "z");
         assertRefuses(ahead, "a", "lost");
+        recover(2, false);
+        assertThat(announced).as("only the first real run").containsExactlyInAnyOrder(1L, 2L, 3L);
+    }
+
+    @Test
+    void choiceOfRewoundLogAnnouncesTheLoss() {
+        fork();
+        start(ahead);
+        recover(2, false);
+        assertThat(announced).containsExactly(2L, 3L, 1L);
     }
 
     @Test
@@ -905,6 +918,11 @@ class LogLossTest {
                     throw new ClusterException(response.failure(), response.message());
                 }
                 return response.result();
+            }
+
+            @Override
+            public void announceLoss(long member) {
+                announced.add(member);
             }
 
             @Override
