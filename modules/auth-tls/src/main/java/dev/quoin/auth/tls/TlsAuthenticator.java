@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Supplies the current TLS material and maps client certificates to users. */
 final class TlsAuthenticator implements Authenticator {
+    /** The client port's new material while its reload is checked. {@link #isApplication} then judges by it. */
+    private static final ScopedValue<TlsMaterial> RELOADING = ScopedValue.newInstance();
 
     private final @Nullable MaterialSource clients;
     private final @Nullable MaterialSource peers;
@@ -65,7 +67,12 @@ final class TlsAuthenticator implements Authenticator {
     @Override
     public void checkReloadsWith(TlsCheck check) {
         if (clients != null) {
-            clients.checkReloadsWith(check, List.of(Listener.CLIENT, Listener.METRICS));
+            TlsCheck withCandidate = (listener, material) -> ScopedValue.where(RELOADING, material)
+                    .call(() -> {
+                        check.verify(listener, material);
+                        return material;
+                    });
+            clients.checkReloadsWith(withCandidate, List.of(Listener.CLIENT, Listener.METRICS));
         }
         if (peers != null) {
             peers.checkReloadsWith(check, List.of(Listener.PEER));
@@ -113,7 +120,7 @@ final class TlsAuthenticator implements Authenticator {
                 && peerSide.commonNames().isEmpty()
                 && peerSide.hostNames().isEmpty()
                 && memberHosts.stream().noneMatch(HostNames.of(chain.getFirst())::cover)
-                && SharedAuthority.certifies(chain, clients.current(), peers.current());
+                && SharedAuthority.certifies(chain, RELOADING.orElse(clients.current()), peers.current());
     }
 
     @Override

@@ -91,13 +91,16 @@ final class ListenerTlsCheck implements TlsCheck {
         if (warning.isPresent() && rejection(listener, kept).isEmpty()) {
             throw new SSLException(warning.get() + OVERRIDE);
         }
-        if (listener == Listener.PEER
-                && !material.dialling().chain().equals(current.dialling().chain())) {
-            try {
+        try {
+            if (listener == Listener.CLIENT) {
+                // A new CA for clients may also certify this member's certificate.
+                requireMemberCertificate();
+            } else if (listener == Listener.PEER
+                    && !material.dialling().chain().equals(current.dialling().chain())) {
                 requireMemberCertificate(material);
-            } catch (ConfigException e) {
-                throw new SSLException(e.getMessage(), e);
             }
+        } catch (ConfigException e) {
+            throw new SSLException(e.getMessage(), e);
         }
         if (listener == Listener.CLIENT) {
             requireCompleteChain(kept, material);

@@ -130,6 +130,29 @@ class SharedAuthorityIT {
     }
 
     @Test
+    void refusesReloadThatSharesThePeersAuthorityWithApplications() throws IOException {
+        Authority peers = Authority.named("peer-ca");
+        Files.writeString(directory.resolve("peer-ca.crt"), peers.pem());
+        peers.certificate("dial").forClients().issue().write(directory, "dial");
+        add("m0", "127.0.0.1")
+                .flag("--peer-trusted-ca-file", file("peer-ca.crt"))
+                .flag("--peer-client-cert-file", file("dial.crt"))
+                .flag("--peer-client-key-file", file("dial.key"));
+        cluster.launch().awaitReady(TIMEOUT);
+
+        Files.writeString(directory.resolve("ca.crt"), authority.pem() + peers.pem());
+
+        cluster.node("m0")
+                .log()
+                .awaitLine(line -> line.contains("cannot tell members from applications"), TIMEOUT, "the refusal");
+        assertThat(Handshake.isAccepted(
+                        cluster.spec("m0").ports().client(),
+                        peers.certificate("app").forClients().issue(),
+                        authority))
+                .isFalse();
+    }
+
+    @Test
     void clusterWithListedHostlessCertificatesSurvivesAuthEnable() throws IOException {
         for (String name : List.of("m0", "m1", "m2")) {
             authority.certificate("dial-" + name).forClients().issue().write(directory, "dial-" + name);
