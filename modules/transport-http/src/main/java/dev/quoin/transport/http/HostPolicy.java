@@ -28,13 +28,15 @@ final class HostPolicy {
     private final Set<String> whitelist = new HashSet<>();
     private final Set<String> ownNames = new HashSet<>();
     private final boolean isStrict;
+    private final OriginPolicy origins;
 
     /**
      * Creates the policy of a port.
      *
      * @param servesApi false for the metrics and peer ports, whose probes and peers the whitelist does not restrict
      */
-    HostPolicy(List<String> hosts, List<URI> listenUrls, boolean servesApi) {
+    HostPolicy(List<String> hosts, List<URI> listenUrls, boolean servesApi, OriginPolicy origins) {
+        this.origins = origins;
         hosts.forEach(host -> whitelist.add(host.toLowerCase(Locale.ROOT)));
         isStrict = servesApi && !hosts.isEmpty();
         ownNames.add("localhost");
@@ -82,9 +84,14 @@ final class HostPolicy {
         boolean isBrowser = Browsers.isRead(exchange.method())
                 ? Browsers.hasBrowserHeaders(exchange::header)
                 : exchange.header("origin") != null;
-        return isBrowser
-                && (exchange.connection().isLoopback()
-                        || !PROBE.matcher(exchange.target().path()).matches());
+        return isBrowser && (exchange.connection().isLoopback() || mayBeRebound(exchange));
+    }
+
+    private boolean mayBeRebound(Exchange exchange) {
+        // Outside localhost, a browser sends this header only over TLS, which a proxy has then ended.
+        return exchange.header("sec-fetch-site") == null
+                && !origins.isListed(exchange)
+                && !PROBE.matcher(exchange.target().path()).matches();
     }
 
     private boolean cannotBeRebound(String host) {

@@ -29,10 +29,9 @@ final class OriginPolicy {
      */
     boolean admit(Exchange exchange, boolean isGateway) {
         String origin = exchange.header("origin");
-        String allowed = origins.contains(ALL) ? ALL : origin != null && origins.contains(origin) ? origin : null;
-        if (allowed != null) {
+        if (isListed(exchange)) {
             exchange.addHeader("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
-            exchange.addHeader("Access-Control-Allow-Origin", allowed);
+            exchange.addHeader("Access-Control-Allow-Origin", origins.contains(ALL) || origin == null ? ALL : origin);
             exchange.addHeader("Access-Control-Allow-Headers", "accept, content-type, authorization");
             return true;
         }
@@ -45,6 +44,12 @@ final class OriginPolicy {
                 "web pages of other origins may not use this member. To allow yours on the client URLs, set --cors="
                         + (origin == null ? "ORIGIN" : origin));
         return false;
+    }
+
+    /** Returns true if {@code --cors} allows the request's origin. */
+    boolean isListed(Exchange exchange) {
+        String origin = exchange.header("origin");
+        return origins.contains(ALL) || (origin != null && origins.contains(origin));
     }
 
     /** Some WebSocket libraries send the server's own origin, or that of localhost. */

@@ -45,8 +45,8 @@ final class RequestRouter implements RequestHandler {
         pages = context.pages();
         authenticator = context.authenticator();
         serves = !context.handler().methods().isEmpty();
-        hosts = new HostPolicy(options.hostWhitelist(), context.listenUrls(), serves);
         origins = new OriginPolicy(serves ? options.cors() : List.of());
+        hosts = new HostPolicy(options.hostWhitelist(), context.listenUrls(), serves, origins);
         memory = new HeldMemory(HeapAccounts.ofProcess(), "http-requests", options.heldBytes());
         responses = new ResponseMemory(HeapAccounts.ofProcess(), "http-unread", options.responseBytes(), BURST_FACTOR);
         gateway = serves && options.gateway() ? new Gateway(context, memory, options.heldBytes(), responses) : null;

@@ -132,7 +132,14 @@ class WebPagesIT {
     @Test
     void refusesReboundBrowsersButNoOtherClientsOutsideLoopback(@TempDir Path sockets) throws IOException {
         Path socket = sockets.resolve("client");
-        try (Node _ = spec().flag("--listen-client-urls", "unix://" + socket).start()) {
+        try (Node _ = spec().flag("--listen-client-urls", "unix://" + socket)
+                .flag("--cors", "http://app.example")
+                .start()) {
+            String allowedPage = NAMED + BROWSER + "Origin: http://app.example\r\n";
+            softly.assertThat(status(socket, "POST /v3/maintenance/status", allowedPage))
+                    .isEqualTo("200");
+            String behindTlsProxy = NAMED + BROWSER + "Sec-Fetch-Site: same-origin\r\n";
+            softly.assertThat(status(socket, "GET /console/", behindTlsProxy)).isEqualTo("200");
             for (String path : List.of("/console/", "/v2/keys/")) {
                 softly.assertThat(status(socket, "GET " + path, NAMED + BROWSER))
                         .isEqualTo("421");
