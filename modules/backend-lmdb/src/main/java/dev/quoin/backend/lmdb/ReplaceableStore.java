@@ -31,6 +31,9 @@ final class ReplaceableStore implements BaseStore {
     /** The disk space that a copy needs beyond its records. */
     private static final long COPY_OVERHEAD_BYTES = 1 << 20;
 
+    /** The space that a copy leaves free, in multiples of the store's reserve. */
+    private static final long RESERVES = 3;
+
     /** A reclaim waits 1 s for the views of the replaced file. After that, a later sync releases the file. */
     private static final int VIEW_POLLS = 100;
 
@@ -143,14 +146,7 @@ final class ReplaceableStore implements BaseStore {
 
     private StoreCopy beginCopy() {
         write(this::releaseReplaced);
-        // A copy that fills the disk would also fail the writes to the log.
-        long needed = inUseBytes() + COPY_OVERHEAD_BYTES;
-        if (Volume.usable(files.directory()) < needed) {
-            throw new StorageException(
-                    Kind.FULL,
-                    files.data() + ": No space left on device: a copy of its records needs "
-                            + Math.ceilDiv(needed, 1 << 20) + " MiB; its free pages are reused without one");
-        }
+        requireSpace(inUseBytes() + COPY_OVERHEAD_BYTES);
         writing.lock();
         try {
             Files.createDirectory(files.copy());
@@ -167,11 +163,28 @@ final class ReplaceableStore implements BaseStore {
         }
     }
 
+    /**
+     * Keeps the reserves of the store and of the log free, so that a long copy neither fails writes nor raises an alarm.
+     * A small copy may use them, because it frees a full volume.
+     */
+    private void requireSpace(long bytes) {
+        long reserves = RESERVES * Volume.kept(files.directory().toFile().getTotalSpace());
+        long needed = bytes + Math.min(inUseBytes(), reserves);
+        if (Volume.usable(files.directory()) < needed) {
+            throw new StorageException(
+                    Kind.FULL,
+                    files.data() + ": No space left on device: a copy of its records needs "
+                            + Math.ceilDiv(needed, 1 << 20) + " MiB of free space; its free pages are reused without one");
+        }
+    }
+
     /** Returns false once the store is replaced. No write can come between the last step and the replacement. */
     private boolean copyOrReplace(StoreCopy running) {
+        requireSpace(0);
         if (running.step()) {
             return true;
         }
+        boolean hasOtherName = hasOtherName(files.data());
         RandomAccessFile data = open(files.data());
         copy = null;
         LmdbStore old = current;
@@ -190,8 +203,21 @@ final class ReplaceableStore implements BaseStore {
             closeFile(data);
             throw failure;
         }
-        replaced.add(new Replaced(old, data));
+        if (hasOtherName) {
+            // The blocks belong to a copy of the directory, as from "cp -al".
+            closeFile(data);
+        } else {
+            replaced.add(new Replaced(old, data));
+        }
         return false;
+    }
+
+    private static boolean hasOtherName(Path file) {
+        try {
+            return (Integer) Files.getAttribute(file, "unix:nlink") > 1;
+        } catch (IOException e) {
+            throw StorageErrors.of(file, e);
+        }
     }
 
     private void discardCopy() {

@@ -1,5 +1,6 @@
 package dev.quoin.backend.lmdb;
 
+import java.util.Arrays;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backend.lmdb.page.Pages;
 import dev.quoin.backend.lmdb.page.TreeCursor;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Copies a store in steps, between which the source accepts writes. It copies the records of LMDB's trees, so it also
  * keeps the tables that are not open.
  *
- * <p>The records before the position are equal in both stores, because the copy repeats every write of the source. A
+ * <p>The records before the position are equal in both stores, because the copy repeats the writes to them. A
  * step reads the source's latest state, so it never replaces a record with an older one. The caller must not let a step
  * overlap a write.
  */
@@ -76,11 +77,19 @@ final class StoreCopy {
     void repeat(List<TreeWrite> writes) {
         try {
             if (failure == null) {
-                target.repeat(writes, source.appliedIndex());
+                target.repeat(writes.stream().filter(this::isBehind).toList(), source.appliedIndex());
             }
         } catch (StorageException e) {
             failure = e;
         }
+    }
+
+    /** Returns false for a record that a step will copy. Writing it early would leave the pages before it half full. */
+    private boolean isBehind(TreeWrite write) {
+        if (Arrays.equals(write.tree(), trees.peek())) {
+            return position != null && Arrays.compareUnsigned(write.key(), position) < 0;
+        }
+        return trees.stream().noneMatch(tree -> Arrays.equals(tree, write.tree()));
     }
 
     /** Fails the next step, because the copy may have missed a write. */

@@ -1,5 +1,6 @@
 package dev.quoin.backend.lmdb;
 
+import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,6 +53,17 @@ class LmdbReclaimTest {
         }
         try (StorageBackend backend = open(FIRST)) {
             assertThat(rows(backend, FIRST)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void keepsHardLinkToTheReplacedFileIntact(@TempDir Path saved) throws IOException {
+        try (StorageBackend backend = open(FIRST)) {
+            write(backend, FIRST, 100);
+            Path link = Files.createLink(saved.resolve("data.mdb"), directory.resolve("data.mdb"));
+            byte[] before = Files.readAllBytes(link);
+            backend.reclaim();
+            assertThat(Arrays.mismatch(Files.readAllBytes(link), before)).isEqualTo(-1);
         }
     }
 
