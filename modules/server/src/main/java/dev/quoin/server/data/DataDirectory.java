@@ -1,5 +1,6 @@
 package dev.quoin.server.data;
 
+import org.jspecify.annotations.Nullable;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.support.Fsync;
@@ -33,7 +34,9 @@ public final class DataDirectory implements AutoCloseable {
     private final Path path;
     private final Path member;
     private final DirectoryLock lock;
-    private boolean restoresOwner;
+
+    /** In a tool, gives new files to the directory's owner if a signal ends the process. Otherwise null. */
+    private @Nullable Thread ownerHook;
 
     private DataDirectory(Path path, DirectoryLock lock) {
         this.path = path;
@@ -65,7 +68,8 @@ public final class DataDirectory implements AutoCloseable {
     /** Like {@link #open}, for a tool that may run as root. Closing gives new files to the directory's owner. */
     public static DataDirectory openForTool(Path path) {
         DataDirectory directory = open(path);
-        directory.restoresOwner = true;
+        directory.ownerHook = new Thread(directory::restoreOwner);
+        Runtime.getRuntime().addShutdownHook(directory.ownerHook);
         return directory;
     }
 
@@ -295,14 +299,30 @@ public final class DataDirectory implements AutoCloseable {
     @Override
     public void close() {
         try {
-            if (restoresOwner) {
-                FileOwner.restore(member);
+            if (ownerHook != null) {
+                removeHook(ownerHook);
+                restoreOwner();
             }
+        } finally {
+            unlock();
+        }
+    }
+
+    private static void removeHook(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // The hook is already running.
+            return;
+        }
+    }
+
+    private void restoreOwner() {
+        try {
+            FileOwner.restore(member);
         } catch (IOException e) {
             throw new ConfigException(
                     "cannot give the files in " + member + " to its owner: " + DurableDirectories.reason(e));
-        } finally {
-            unlock();
         }
     }
 
