@@ -67,7 +67,7 @@ final class FloorFile {
         boolean mayLackVerdict = true;
         String error = "its first row is damaged";
         try (DiskFile file = disk.openForRead(path)) {
-            mayLackVerdict = file.size() % ROW_BYTES == 1;
+            mayLackVerdict = hasVerdict(file);
             ByteBuffer row = ByteBuffer.allocate(ROW_BYTES);
             for (long i = 0; i < MAX_ROWS && file.read(row.clear(), i * ROW_BYTES) == ROW_BYTES; i++) {
                 if (row.getInt(CRC_AT) != crc(row.array()) || row.flip().get() != VERSION) {
@@ -129,6 +129,11 @@ final class FloorFile {
             }
             return false;
         }
+    }
+
+    /** Returns true if a file has the mark of its member's own row. */
+    static boolean hasVerdict(DiskFile file) throws IOException {
+        return file.size() % ROW_BYTES == 1;
     }
 
     private byte[] encode(Row row) {

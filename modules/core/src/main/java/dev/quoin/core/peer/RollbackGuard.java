@@ -1,5 +1,8 @@
 package dev.quoin.core.peer;
 
+import dev.quoin.api.host.DiskFile;
+import dev.quoin.api.host.Disk;
+import java.io.IOException;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.LogExtent;
@@ -97,6 +100,16 @@ public final class RollbackGuard implements AutoCloseable {
      * @param advanceLog proposes an entry that changes nothing; must not block
      */
     public record Subject(MemberInfo self, Store store, AppliedHistory history, Runnable advanceLog) {}
+
+    /** Returns true if the floors of a stopped member record that it lacks entries that it has acknowledged. */
+    public static boolean hasSavedVerdict(Disk disk, Path floors) throws IOException {
+        if (!disk.exists(floors)) {
+            return false;
+        }
+        try (DiskFile file = disk.openForRead(floors)) {
+            return FloorFile.hasVerdict(file);
+        }
+    }
 
     /** Creates a guard, and reads its file. The engine must support {@link ConsensusNode#logExtent}. */
     public RollbackGuard(

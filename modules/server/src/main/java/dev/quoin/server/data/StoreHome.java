@@ -179,6 +179,11 @@ public final class StoreHome implements BackendHome {
 
     @Override
     public boolean isDiverged() {
+        return isDiverged(dir);
+    }
+
+    /** Returns true if the member with this store directory has recorded that it has diverged. */
+    public static boolean isDiverged(Path dir) {
         return Files.exists(dir.resolve(DIVERGED));
     }
 

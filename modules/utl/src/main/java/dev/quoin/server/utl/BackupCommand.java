@@ -158,6 +158,7 @@ final class BackupCommand {
                 new MemberIdentity(plan.clusterId(usual.clusterId(), cluster.bumpRevision()), usual.memberId());
         member.makeWithScratch(identity, scratch -> backend -> {
             RestoredStore store = input.restore(plan, backend, cluster.founders(), scratch);
+            input.requireNoCorruptAlarm(store);
             store.finish(cluster.bumpRevision());
             // This cluster ID is derived from the point and the options, as a history ID must be.
             new ClusterHistory(identity.clusterId(), true, plan.historyId()).assignTo(backend);
@@ -175,8 +176,9 @@ final class BackupCommand {
         RestorePlan plan = input.plan();
         input.with().out().println("point: " + plan.point());
         try (ScratchStore scratch = new ScratchStore(input)) {
-            input.restore(plan, scratch.backend(), ScratchStore.FOUNDERS, scratch.path())
-                    .finish(0);
+            RestoredStore store = input.restore(plan, scratch.backend(), ScratchStore.FOUNDERS, scratch.path());
+            input.requireNoCorruptAlarm(store);
+            store.finish(0);
             new ClusterHistory(plan.historyId(), false, 0).assignTo(scratch.backend());
             SaveCommand.save(
                     scratch.backend(),

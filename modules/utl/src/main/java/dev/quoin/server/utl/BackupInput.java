@@ -1,5 +1,7 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.cli.command.Salvage;
+import java.util.concurrent.locks.LockSupport;
 import dev.quoin.api.archive.Archive;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Host;
@@ -75,6 +77,9 @@ final class BackupInput {
     private static final String REVERT_ARGUMENTS = "QUOINUTL_REVERT_ARGUMENTS";
 
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+    private static final Duration MAX_BASE_WAIT = Duration.ofHours(1);
+    private static final Duration BASE_POLL = Duration.ofSeconds(2);
 
     private final ToolContext with;
     private final ToolArguments given;
@@ -208,9 +213,40 @@ final class BackupInput {
     /** Resolves the point that the flags select, and prints any warnings. */
     RestorePlan plan() throws IOException {
         try {
-            return plan(TargetFlags.read(given), ranges());
+            Target target = TargetFlags.read(given);
+            boolean needsNewest = target.kind() == Target.Kind.LATEST && !Salvage.isAllowed(given.read());
+            return plan(target, needsNewest ? rangesAfterBase() : ranges());
         } catch (AmbiguousTimelineException e) {
             throw withCommands(e);
+        }
+    }
+
+    /** Returns the timelines, after a wait while a new leader uploads the first base of its timeline. */
+    private List<TimelineRange> rangesAfterBase() throws IOException {
+        List<TimelineRange> ranges = ranges();
+        for (long i = 0; i < MAX_BASE_WAIT.dividedBy(BASE_POLL) && awaitsBase(ranges); i++) {
+            if (i == 0) {
+                with.messages().println("waiting for the first base of a new timeline");
+            }
+            LockSupport.parkNanos(BASE_POLL.toNanos());
+            ranges = ranges();
+        }
+        return ranges;
+    }
+
+    private boolean awaitsBase(List<TimelineRange> ranges) {
+        long now = host.clock().wallMillis();
+        return ranges.stream()
+                .anyMatch(range -> range.bases().isEmpty()
+                        && range.missingBase() == null
+                        && Math.abs(now - range.end().time()) < CLOCK_TOLERANCE.toMillis()
+                        && ranges.stream().noneMatch(other -> other.end().time() > range.end().time()));
+    }
+
+    /** Fails if the leader that wrote a restored point may have had corrupt data, unless the user accepts that. */
+    void requireNoCorruptAlarm(RestoredStore store) {
+        if (store.hasCorruptAlarm()) {
+            new MissingWrites(with, given).report("a corrupt leader may have written this point");
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.quoin.server.utl;
 
+import dev.quoin.server.data.StoreHome;
+import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
@@ -63,6 +65,7 @@ final class SaveCommand {
             try (DataDirectory directory = DataDirectory.openForTool(dataDir);
                     StorageBackend store = NewMember.openForReading(directory, opener);
                     ReplayedStore replayed = new ReplayedStore(with, given, member, store, file)) {
+                requireNoVerdict(new MissingWrites(with, given), directory, source);
                 save(
                         replayed.state(),
                         file,
@@ -71,6 +74,16 @@ final class SaveCommand {
                         with.out());
             }
         });
+    }
+
+    private static void requireNoVerdict(
+            MissingWrites missing, DataDirectory directory, Sealing sealing) throws IOException {
+        if (StoreHome.isDiverged(directory.store())) {
+            missing.report("the member has diverged from its cluster");
+        }
+        if (RollbackGuard.hasSavedVerdict(new FileDisk(true, sealing), directory.floors())) {
+            missing.report("the member was rolled back, and has not caught up");
+        }
     }
 
     /** Returns the encryption of a new snapshot, which is that of its source unless a flag chooses another. */
@@ -91,16 +104,19 @@ final class SaveCommand {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         // Scratch files are as confidential as the snapshot, so they get its encryption and a private directory.
         Path scratch = Files.createTempDirectory(file.toAbsolutePath().getParent(), "quoin-scratch");
+        long revision;
         try (progress;
                 Backup backup = Backup.of(store, new FileDisk(false, sealing), scratch)) {
             write(backup, part, sealing, progress);
             progress.erase();
             Fsync.rename(part, file);
-            out.println("Snapshot saved at " + file + ", revision " + backup.revision());
+            revision = backup.revision();
         } finally {
             Files.deleteIfExists(part);
             Files.deleteIfExists(scratch);
         }
+        // A failed write ends the process, so it must follow the cleanup.
+        out.println("Snapshot saved at " + file + ", revision " + revision);
     }
 
     private static void write(Backup backup, Path part, Sealing keys, Progress progress) throws IOException {

@@ -65,6 +65,14 @@ class OfflineSnapshotIT {
         assertNeedsFlag(saved, "give the same --wal-dir", data);
         assertThat(save(saved, data, "--wal-dir=" + wal).expectSuccess().text()).contains("revision 21");
 
+        Path diverged = Files.createFile(directory.resolve("data/member/store/diverged"));
+        assertNeedsFlag(directory.resolve("diverged"), "has diverged", data, "--wal-dir=" + wal);
+        Files.delete(diverged);
+        // One byte after the rows marks the member's own floor.
+        Path floors = Files.write(directory.resolve("data/member/floors"), new byte[65]);
+        assertNeedsFlag(directory.resolve("rolled-back"), "was rolled back", data, "--wal-dir=" + wal);
+        Files.delete(floors);
+
         try (Stream<Path> files = Files.list(wal)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Files.writeString(file, Files.readString(file, ISO_8859_1).replace("key-10-", "KEY-10-"), ISO_8859_1);
