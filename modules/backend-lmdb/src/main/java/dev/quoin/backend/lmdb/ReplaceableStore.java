@@ -164,8 +164,8 @@ final class ReplaceableStore implements BaseStore {
     }
 
     /**
-     * Keeps the reserves of the store and of the log free, so that a long copy neither fails writes nor raises an alarm.
-     * A small copy may use them, because it frees a full volume.
+     * Keeps the reserves of the store and of the log free, so that a long copy neither fails writes nor raises an
+     * alarm. A small copy may use them, because it frees a full volume.
      */
     private void requireSpace(long bytes) {
         long reserves = RESERVES * Volume.kept(files.directory().toFile().getTotalSpace());
@@ -174,7 +174,8 @@ final class ReplaceableStore implements BaseStore {
             throw new StorageException(
                     Kind.FULL,
                     files.data() + ": No space left on device: a copy of its records needs "
-                            + Math.ceilDiv(needed, 1 << 20) + " MiB of free space; its free pages are reused without one");
+                            + Math.ceilDiv(needed, 1 << 20)
+                            + " MiB of free space; its free pages are reused without one");
         }
     }
 

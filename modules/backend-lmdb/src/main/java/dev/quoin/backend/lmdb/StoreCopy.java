@@ -1,6 +1,5 @@
 package dev.quoin.backend.lmdb;
 
-import java.util.Arrays;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.backend.lmdb.page.Pages;
 import dev.quoin.backend.lmdb.page.TreeCursor;
@@ -8,6 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Copies a store in steps, between which the source accepts writes. It copies the records of LMDB's trees, so it also
  * keeps the tables that are not open.
  *
- * <p>The records before the position are equal in both stores, because the copy repeats the writes to them. A
- * step reads the source's latest state, so it never replaces a record with an older one. The caller must not let a step
+ * <p>The records before the position are equal in both stores, because the copy repeats the writes to them. A step
+ * reads the source's latest state, so it never replaces a record with an older one. The caller must not let a step
  * overlap a write.
  */
 final class StoreCopy {

@@ -1,13 +1,12 @@
 package dev.quoin.core.peer;
 
-import dev.quoin.api.host.DiskFile;
-import dev.quoin.api.host.Disk;
-import java.io.IOException;
 import dev.quoin.api.consensus.ConsensusNode;
 import dev.quoin.api.consensus.ConsensusStatus;
 import dev.quoin.api.consensus.LogExtent;
 import dev.quoin.api.consensus.Membership;
 import dev.quoin.api.host.Agent;
+import dev.quoin.api.host.Disk;
+import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.peer.PeerHandler.Handshake;
 import dev.quoin.core.cluster.MemberInfo;
@@ -17,6 +16,7 @@ import dev.quoin.core.peer.FloorFile.Row;
 import dev.quoin.core.peer.Greeting.Flag;
 import dev.quoin.core.peer.HistoryComparison.Standing;
 import dev.quoin.core.store.Store;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;

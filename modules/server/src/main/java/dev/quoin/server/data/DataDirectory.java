@@ -1,6 +1,5 @@
 package dev.quoin.server.data;
 
-import org.jspecify.annotations.Nullable;
 import dev.quoin.api.config.ConfigException;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.support.Fsync;
@@ -15,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's data directory, locked by this process until it is closed. See docs/internals/formats/server.md. Not

@@ -1,7 +1,5 @@
 package dev.quoin.server.utl;
 
-import dev.quoin.cli.command.Salvage;
-import java.util.concurrent.locks.LockSupport;
 import dev.quoin.api.archive.Archive;
 import dev.quoin.api.host.DiskFile;
 import dev.quoin.api.host.Host;
@@ -21,6 +19,7 @@ import dev.quoin.backup.restore.RestoredStore;
 import dev.quoin.backup.restore.Target;
 import dev.quoin.backup.restore.TimelineRange;
 import dev.quoin.cli.command.Flag;
+import dev.quoin.cli.command.Salvage;
 import dev.quoin.cli.command.ShellCommand;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.cluster.InitialMembers;
@@ -59,6 +58,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -240,7 +240,9 @@ final class BackupInput {
                 .anyMatch(range -> range.bases().isEmpty()
                         && range.missingBase() == null
                         && Math.abs(now - range.end().time()) < CLOCK_TOLERANCE.toMillis()
-                        && ranges.stream().noneMatch(other -> other.end().time() > range.end().time()));
+                        && ranges.stream()
+                                .noneMatch(other ->
+                                        other.end().time() > range.end().time()));
     }
 
     /** Fails if the leader that wrote a restored point may have had corrupt data, unless the user accepts that. */

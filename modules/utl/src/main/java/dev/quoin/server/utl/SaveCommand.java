@@ -1,7 +1,5 @@
 package dev.quoin.server.utl;
 
-import dev.quoin.server.data.StoreHome;
-import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.api.host.Sealing;
 import dev.quoin.api.storage.StorageBackend;
 import dev.quoin.api.storage.StorageBackendProvider;
@@ -11,12 +9,14 @@ import dev.quoin.cli.command.Command;
 import dev.quoin.cli.command.Flag;
 import dev.quoin.cli.print.Progress;
 import dev.quoin.core.etcdformat.Backup;
+import dev.quoin.core.peer.RollbackGuard;
 import dev.quoin.seal.KeySealing;
 import dev.quoin.seal.KeySource;
 import dev.quoin.seal.SealedOutput;
 import dev.quoin.server.config.UsageException;
 import dev.quoin.server.data.DataDirectory;
 import dev.quoin.server.data.MemberFile;
+import dev.quoin.server.data.StoreHome;
 import dev.quoin.server.data.StoreOpener;
 import dev.quoin.server.host.FileDisk;
 import dev.quoin.server.plugin.Kind;
@@ -76,8 +76,8 @@ final class SaveCommand {
         });
     }
 
-    private static void requireNoVerdict(
-            MissingWrites missing, DataDirectory directory, Sealing sealing) throws IOException {
+    private static void requireNoVerdict(MissingWrites missing, DataDirectory directory, Sealing sealing)
+            throws IOException {
         if (StoreHome.isDiverged(directory.store())) {
             missing.report("the member has diverged from its cluster");
         }
