@@ -25,6 +25,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -210,7 +211,7 @@ final class Applications implements AutoCloseable {
             for (Event event : response.getEventsList()) {
                 KeyValue before = cached;
                 journal.require(
-                        event.getPrevKv().equals(before),
+                        Objects.equals(event.getPrevKv(), before),
                         () -> "a watch skipped events: it had " + before + " and received " + event);
                 cached = event.getKv();
                 revision = event.getKv().getModRevision();
