@@ -212,18 +212,9 @@ public final class Node implements AutoCloseable {
         cluster.whenCurrent(() -> cluster.corruption.whenChecked(task));
     }
 
-    /**
-     * Runs a task after this member is ready, and a bump to the clock would raise its revision.
-     *
-     * @param task runs on an agent; must not block
-     */
-    public void whenClockIsAhead(Runnable task) {
-        whenReady(() -> cluster.housekeeping.schedule(0, () -> cluster.bump.whenClockIsAhead(task)));
-    }
-
-    /** Makes the cluster raise its revision before this member is ready. Must precede {@link #start}. */
-    public void markRecovered() {
-        RecoveryMark.write(storage.store, environment.host().secrets().nextLong() | 1);
+    /** Sets whether the revision must rise to the clock before this member is ready. Must precede {@link #start}. */
+    public void setRecoveryMark(boolean isSet) {
+        RecoveryMark.write(storage.store, isSet ? environment.host().secrets().nextLong() | 1 : RecoveryMark.NONE);
     }
 
     /** Runs a task when this member learns that it was removed from the cluster. */

@@ -54,13 +54,17 @@ public final class RestoredStore {
     }
 
     /**
-     * Durably raises the revision of a stopped member that is alone in its cluster, and marks all history as compacted.
-     * The state then supersedes the member's log. Returns the new revision.
+     * Durably makes the state of a stopped member that is alone in its cluster supersede its log. Returns the revision
+     * of the last bump.
+     *
+     * @param amount the amount added to the revision; if positive, all history is marked as compacted
      */
     public long bumpAfterLog(long amount, long lastLogIndex) {
         long revision;
         try (WriteTxn txn = backend.begin()) {
-            RevisionBump.add(txn, amount);
+            if (amount > 0) {
+                RevisionBump.add(txn, amount);
+            }
             revision = RevisionBump.read(txn);
             AheadMark.commitAfterLog(txn, lastLogIndex);
         }

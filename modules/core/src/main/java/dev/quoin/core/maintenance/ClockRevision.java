@@ -11,7 +11,7 @@ import java.time.Instant;
  * <p>No release may lower the result for a given time.
  */
 public final class ClockRevision {
-    /** The amount of a bump that stands for a bump to the clock. */
+    /** The amount that requests a bump to the clock. */
     public static final long AMOUNT = -1;
 
     private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");

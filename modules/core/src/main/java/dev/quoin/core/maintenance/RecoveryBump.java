@@ -132,15 +132,6 @@ public final class RecoveryBump {
                 outcome -> agent.schedule(outcome.error() == null ? 0 : RETRY_NANOS, this::advance));
     }
 
-    /** Runs a task once the {@link ClockRevision} exceeds the store's revision. Must be called on the agent. */
-    public void whenClockIsAhead(Runnable task) {
-        if (isBehind(clock.wallMillis())) {
-            agent.schedule(RETRY_NANOS, () -> whenClockIsAhead(task));
-        } else {
-            task.run();
-        }
-    }
-
     private boolean isBehind(long now) {
         boolean isBehind = ClockRevision.at(now) <= store.revision();
         if (isBehind && !hasWarned) {

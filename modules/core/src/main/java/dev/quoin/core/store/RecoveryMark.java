@@ -30,6 +30,9 @@ public final class RecoveryMark {
      * ended.
      */
     public static void write(Store store, long id) {
+        if (id == NONE && read(store) == NONE) {
+            return;
+        }
         store.writer().lock();
         try (WriteTxn txn = store.backend().begin()) {
             if (id == NONE) {

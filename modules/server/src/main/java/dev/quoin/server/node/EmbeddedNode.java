@@ -112,7 +112,7 @@ public final class EmbeddedNode implements AutoCloseable {
         do {
             try (EmbeddedNode forced =
                     new EmbeddedNode(NodeAssembly.start(options, settings, providers, around, null))) {
-                if (!forced.await(task -> bump.whenPossible(forced.running, task), FORCED_START)) {
+                if (!forced.awaitReady(FORCED_START)) {
                     throw new ConfigException("the forced member could not raise its revision within "
                             + FORCED_START.toMinutes() + " minutes; its log says why");
                 }
@@ -137,7 +137,7 @@ public final class EmbeddedNode implements AutoCloseable {
      *     or binding fails
      */
     public List<InetSocketAddress> serve(Duration timeout) {
-        if (!await(running::whenReady, timeout)) {
+        if (!awaitReady(timeout)) {
             throw new ConfigException("the member found no leader within " + timeout.toSeconds()
                     + " s: a majority of the cluster's members must run and reach each other");
         }
@@ -146,10 +146,12 @@ public final class EmbeddedNode implements AutoCloseable {
         return inOneLine(running::serve);
     }
 
-    /** Waits for an event, and returns false after the timeout. Throws if the cluster rejects this member. */
-    private boolean await(Consumer<Runnable> event, Duration timeout) {
+    /**
+     * Waits until the node is ready, and returns false after the timeout. Throws if the cluster rejects this member.
+     */
+    private boolean awaitReady(Duration timeout) {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
-        event.accept(() -> ready.complete(true));
+        running.whenReady(() -> ready.complete(true));
         running.whenDirectoryIdMismatch(ready::completeExceptionally);
         Consumer<String> stop = reason -> {
             if (!ready.completeExceptionally(new ConfigException(reason))) {

@@ -24,10 +24,12 @@ import org.slf4j.LoggerFactory;
  * Raises the revision at a forced start: by {@code --force-new-cluster-bump-amount}, or else to the clock. The survivor
  * may lack writes that clients have seen, so their revisions would otherwise repeat.
  *
- * <p>On Raft, the bump is not a log entry, because an etcd member that joins could replay the log, and would ignore it.
- * The forced member first applies its whole log without serving clients, and stops. One transaction then raises the
- * revision and supersedes the log, so that later members get a snapshot instead of replaying the log to a lower
- * revision.
+ * <p>By default, the member marks its store, so that it raises the revision with a log entry even if the start is
+ * interrupted and the flag is removed. An explicit amount is added while the member is stopped.
+ *
+ * <p>An etcd member that joins later must not replay the log to a lower revision. On Raft, the forced member therefore
+ * applies its whole log without serving clients, and stops. One transaction then supersedes the log, so that later
+ * members get a snapshot.
  */
 record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
     static final String KEY = "force-new-cluster-bump-amount";
@@ -47,18 +49,9 @@ record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
         return amount() != 0 && isRaft() && hasData();
     }
 
-    /** Returns true if this start must raise the revision with a log entry instead. */
-    boolean needsEntry() {
-        return options.joining().forceNew() && amount() == ClockRevision.AMOUNT && !isRaft() && hasData();
-    }
-
-    /** Runs a task when the forced member can be stopped for {@link #run}. */
-    void whenPossible(RunningNode node, Runnable task) {
-        if (amount() == ClockRevision.AMOUNT) {
-            node.node().whenClockIsAhead(task);
-        } else {
-            node.whenReady(task);
-        }
+    /** Returns true if this start forces a new cluster from existing data. Must precede the node's assembly. */
+    boolean isRecovery() {
+        return options.joining().forceNew() && hasData();
     }
 
     /** No capability says that an engine restarts its log after a state that is ahead of it. */
@@ -77,7 +70,7 @@ record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
                 DataDirectory.logAt(options.identity().dataDir()));
     }
 
-    /** Durably raises the revision of the stopped member. Returns false if it must first run again. */
+    /** Durably completes the bump of the stopped member. Returns false if it must first apply more entries. */
     boolean run() {
         Sealing sealing = EncryptionKeys.read(settings.node());
         try (DataDirectory directory = DataDirectory.open(options.identity().dataDir())) {
@@ -88,28 +81,26 @@ record ForcedBump(NodeOptions options, Settings settings, Providers providers) {
                     LogReader log = providers.consensus().openLog(new FileDisk(true, sealing), log())) {
                 Tail tail = new Tail(store.appliedIndex());
                 log.forEach(tail::add);
-                RestoredStore state = new RestoredStore(store);
-                long amount = amount() == ClockRevision.AMOUNT
-                        ? ClockRevision.at(System.currentTimeMillis()) - state.revision()
-                        : amount();
-                if (tail.hasEffect || amount <= 0) {
+                if (tail.hasEffect) {
                     return false;
                 }
                 // The backup must not continue its timeline across the bump.
                 directory.forgetFormerCluster();
-                raise(state, amount, tail.last);
+                supersedeLog(store, tail.last);
                 return true;
             }
         }
     }
 
-    private static void raise(RestoredStore state, long amount, long lastIndex) {
-        long revision = state.bumpAfterLog(amount, lastIndex);
-        // OpenShift's tests read the key bump-amount from the log.
-        LOG.atInfo()
-                .addKeyValue("bump-amount", amount)
-                .addKeyValue("new-latest-revision", revision)
-                .log("raised the revision, and marked the history as compacted");
+    private void supersedeLog(StorageBackend store, long lastIndex) {
+        long revision = new RestoredStore(store).bumpAfterLog(amount(), lastIndex);
+        if (amount() > 0) {
+            // OpenShift's tests read the key bump-amount from the log.
+            LOG.atInfo()
+                    .addKeyValue("bump-amount", amount())
+                    .addKeyValue("new-latest-revision", revision)
+                    .log("raised the revision, and marked the history as compacted");
+        }
     }
 
     /** The log entries after the applied index. */

@@ -104,15 +104,6 @@ final class ForcedStart {
         return state == State.FORCE_AND_BUMP;
     }
 
-    /** Runs a task when the node is ready for its next step: to serve, or to be stopped for {@link #bump}. */
-    void whenReady(RunningNode node, Runnable task) {
-        if (mustBump()) {
-            bump.whenPossible(node, task);
-        } else {
-            node.whenReady(task);
-        }
-    }
-
     /** Records a start. A forced start that still needs its bump is not recorded, so that a crash repeats it. */
     void started() {
         if (state != State.FORCE_AND_BUMP) {

@@ -18,6 +18,7 @@ import dev.quoin.backup.upload.BackupOptions;
 import dev.quoin.control.admission.Verdict;
 import dev.quoin.core.audit.AuditHook;
 import dev.quoin.core.cluster.InitialMembers;
+import dev.quoin.core.maintenance.ClockRevision;
 import dev.quoin.core.peer.PeerHub;
 import dev.quoin.net.client.SharedTransport;
 import dev.quoin.node.CloseStack;
@@ -112,6 +113,8 @@ final class NodeAssembly {
             tracing = tracer == null ? null : opened.add(plugins.tracing(tracer));
             authenticator = opened.add(plugins.authenticator());
             ListenerTlsCheck.requireCertificates(options.urls(), providers.transportUrls(settings), authenticator);
+            ForcedBump bump = new ForcedBump(options, settings, providers);
+            boolean isRecovery = bump.isRecovery();
             storage.importEtcdData(authenticator);
             MemberHome home = opened.add(memberHome(repair));
             StoreHome store = storage.open(home);
@@ -119,6 +122,10 @@ final class NodeAssembly {
             PeerTransport peers = opened.add(plugins.peers(home.plan().identity(), admission));
             PeerHub hub = new PeerHub(embedding.peers(peers), home.plan().joinsRestore());
             node = opened.add(node(home, store, hub));
+            // The engine has just removed the other members, so a refused forced start leaves no mark.
+            if (isRecovery) {
+                node.setRecoveryMark(bump.amount() == ClockRevision.AMOUNT);
+            }
             admission.observe(new PeerView(node, hub, home.plan().identity().clusterId()), node.registeredPeerUrls());
             host.syncStoreThrough(node::syncStore);
             node.setProcessVitals(monitor.vitals());
@@ -160,13 +167,9 @@ final class NodeAssembly {
             Providers providers,
             Embedding embedding,
             @Nullable AutoRepair repair) {
-        boolean isRecovered = new ForcedBump(options, settings, providers).needsEntry();
         NodeAssembly assembly = new NodeAssembly(options, settings, providers, embedding, repair);
         try {
             assembly.requireSound();
-            if (isRecovered) {
-                assembly.node.markRecovered();
-            }
             assembly.node.start();
             assembly.serveMetrics();
             if (embedding instanceof OwnProcess) {

@@ -140,7 +140,7 @@ public final class NodeProcess {
                 signal.install();
                 forced.started();
                 Duration delay = settings.node().duration("shutdown-delay");
-                ending = serve(node, signal, delay, repair == null ? null : repair.state, forced);
+                ending = serve(node, signal, delay, repair == null ? null : repair.state, forced.mustBump());
                 if (ending == Ending.SIGNAL || ending == Ending.REMOVED) {
                     return ending == Ending.REMOVED;
                 }
@@ -172,13 +172,12 @@ public final class NodeProcess {
     }
 
     private static Ending serve(
-            RunningNode node, StopSignal signal, Duration delay, @Nullable RepairState repair, ForcedStart forced) {
-        boolean mustBump = forced.mustBump();
+            RunningNode node, StopSignal signal, Duration delay, @Nullable RepairState repair, boolean mustBump) {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Void> removed = new CompletableFuture<>();
         CompletableFuture<String> diverged = new CompletableFuture<>();
         CompletableFuture<String> refused = new CompletableFuture<>();
-        forced.whenReady(node, () -> ready.complete(null));
+        node.whenReady(() -> ready.complete(null));
         node.whenRemoved(() -> removed.complete(null));
         node.node().whenDiverged(diverged::complete);
         node.node().whenRefused(refused::complete);

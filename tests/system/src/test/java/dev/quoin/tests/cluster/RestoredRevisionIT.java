@@ -105,12 +105,16 @@ class RestoredRevisionIT {
                 .contains("set the time, or pass a --bump-revision");
         assertThat(target).doesNotExist();
 
-        try (Node node = ahead.flag("--force-new-cluster", "true").launch()) {
-            node.log().awaitLine(line -> line.contains("waiting for the clock"), Eventually.TIMEOUT, "the reason");
-            node.terminate();
-            assertThat(node.log().soFar()).noneMatch(line -> line.contains("ready to serve client requests"));
+        // The bump stays due if the start is interrupted, and the flag is removed.
+        for (String forces : List.of("true", "false")) {
+            try (Node node = ahead.flag("--force-new-cluster", forces).launch()) {
+                node.log().awaitLine(line -> line.contains("waiting for the clock"), Eventually.TIMEOUT, "the reason");
+                node.terminate();
+                assertThat(node.log().soFar()).noneMatch(line -> line.contains("ready to serve client requests"));
+            }
         }
-        try (Node node = ahead.flag("--force-new-cluster-bump-amount", "1000").start()) {
+        ahead.flag("--force-new-cluster", "true").flag("--force-new-cluster-bump-amount", "1000");
+        try (Node node = ahead.start()) {
             requireRaised(node, (1L << 55) + 2);
         }
     }
