@@ -108,8 +108,9 @@ class StartDurabilityTest {
                 NodeOptions forced = options("--data-dir=" + data, "--force-new-cluster");
                 open(forced).close();
                 workload.returned(0);
-                // Recording the flag uses no provider.
-                new ForcedStart(forced, new ForcedBump(forced, settings(), null)).beforeNewIdentity();
+                // Without a bump, no provider is used.
+                Settings noBump = settings("--" + ForcedBump.KEY + "=0");
+                new ForcedStart(forced, new ForcedBump(forced, noBump, null)).beforeNewIdentity();
                 workload.returned(0);
             });
         }
