@@ -1,6 +1,7 @@
 package dev.quoin.server.node;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.support.Fsync;
 import dev.quoin.api.support.PrivateFiles;
 import dev.quoin.core.cluster.InitialMembers;
 import dev.quoin.node.start.BootstrapPlan;
@@ -175,6 +176,30 @@ record MemberHome(DataDirectory directory, BootstrapPlan plan, Path log, long di
             directory.forgetJoinsRestore();
         } catch (IOException e) {
             LOG.atWarn().addKeyValue("error", e.toString()).log("failed to delete member/joins-restore");
+        }
+    }
+
+    /**
+     * Renames the log that a move to {@code --wal-dir} has left in the default directory. A start or a tool without the
+     * flag would take it for the current one, and lose all later writes. Call this only after the member has become
+     * ready, which shows that its log is the right one.
+     */
+    void retireFormerLog(Path dataDir) {
+        Path usual = DataDirectory.logAt(dataDir);
+        try {
+            if (DataDirectory.isInUse(dataDir, usual) && !log.toRealPath().startsWith(usual.toRealPath())) {
+                Path retired = usual.resolveSibling("wal.outdated-" + System.currentTimeMillis());
+                Fsync.rename(usual, retired);
+                directory.guardAgainstEtcd(log);
+                LOG.atWarn()
+                        .addKeyValue("path", retired)
+                        .log("renamed the outdated log that --wal-dir has replaced; you can delete it");
+            }
+        } catch (IOException | ConfigException e) {
+            LOG.atError()
+                    .addKeyValue("path", usual)
+                    .addKeyValue("error", e.toString())
+                    .log("cannot rename the outdated log that --wal-dir has replaced; delete it");
         }
     }
 

@@ -136,6 +136,9 @@ final class NodeAssembly {
             if (home.plan().joinsRestore()) {
                 node.whenReady(home::finishJoiningRestore);
             }
+            if (options.identity().walDir() != null) {
+                node.whenReady(() -> home.retireFormerLog(options.identity().dataDir()));
+            }
             ImportCleanup.schedule(host, options, node).ifPresent(opened::add);
             Pages pages = pages();
             registerMetrics();

@@ -44,6 +44,31 @@ class OfflineSnapshotIT {
     }
 
     @Test
+    void takesNoLeftoverLogForTheCurrentOne(@TempDir Path directory) {
+        Path data = directory.resolve("data");
+        Path wal = directory.resolve("wal");
+        NodeSpec member = NodeSpec.of(ServerProgram.underTest(), data);
+        try (Node node = member.start()) {
+            node.terminate();
+        }
+        new Command(List.of("cp", "-a", data + "/member/wal", wal.toString()))
+                .run("", Duration.ofMinutes(1))
+                .expectSuccess();
+        try (Node node = member.flag("--wal-dir", wal.toString()).start();
+                ApiClient client = node.client()) {
+            assertThat(new Ledger(100).put(client, 10)).isNull();
+            node.kill();
+        }
+
+        assertNeedsFlag(directory.resolve("saved"), "give the same --wal-dir", "--data-dir=" + data);
+        assertThat(member.without("--wal-dir")
+                        .command()
+                        .run("", Duration.ofMinutes(1))
+                        .exitCode())
+                .isOne();
+    }
+
+    @Test
     @Tag("gate")
     void failsUnlessItHasReadTheWholeLog(@TempDir Path directory) throws IOException {
         String data = "--data-dir=" + directory.resolve("data");
