@@ -138,7 +138,9 @@ class UpgradeIT {
         }
     }
 
-    /** A cluster keeps the first rules and the first log format until all of its founders have started. */
+    /**
+     * A cluster keeps the first rules until all of its founders have started. 60597e31 also kept the first log format.
+     */
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("cases")
     void upgradesClusterWhoseThirdFounderNeverStarted(Path previous, String backend) {
@@ -149,7 +151,8 @@ class UpgradeIT {
             started.forEach(Member::launch);
             started.forEach(Member::awaitReady);
             putText(members.get(0));
-            assertThat(newestLogFormat(members.get(0))).isEqualTo(1);
+            assertThat(newestLogFormat(members.get(0)))
+                    .isEqualTo(previous.toString().contains("60597e31") ? 1 : COMPRESSED_LOG);
 
             for (Member member : started) {
                 restart(member, current);
