@@ -324,7 +324,13 @@ public final class Member {
             try {
                 running.node().terminate();
             } catch (AssertionError e) {
-                journal.found(this + " ignored SIGTERM: " + e.getMessage() + "\n" + log.tail());
+                if (isEtcd()) {
+                    // How fast etcd stops is no property of Quoin.
+                    running.node().kill();
+                    journal.count("etcd members that were killed after SIGTERM", 1);
+                } else {
+                    journal.found(this + " ignored SIGTERM: " + e.getMessage() + "\n" + log.tail());
+                }
             }
             running.disconnect();
         });
