@@ -4,6 +4,7 @@ module dev.quoin.protocol {
     requires transitive com.google.protobuf;
 
     exports dev.quoin.protocol.auth;
+    exports dev.quoin.protocol.check;
     exports dev.quoin.protocol.cost;
     exports dev.quoin.protocol.election;
     exports dev.quoin.protocol.error;

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
+import dev.quoin.protocol.check.CheckProto;
 import dev.quoin.protocol.cost.CostProto;
 import dev.quoin.protocol.election.ElectionProto;
 import dev.quoin.protocol.health.HealthProto;
@@ -35,6 +36,7 @@ public final class Schema {
             WatchProto.getDescriptor(),
             ElectionProto.getDescriptor(),
             LockProto.getDescriptor(),
+            CheckProto.getDescriptor(),
             CostProto.getDescriptor(),
             HealthProto.getDescriptor(),
             ReflectionAlphaProto.getDescriptor(),

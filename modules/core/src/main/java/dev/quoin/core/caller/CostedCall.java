@@ -14,9 +14,19 @@ public interface CostedCall {
     /** Leaves the call to the cost table of the member to which it was relayed. */
     void markRelayed();
 
+    /** Records that a client limit has delayed or refused the call, or a request of the stream. */
+    void markLimited();
+
     /** Returns the name of the user who is charged, or null if the call is not metered. Thread-safe. */
     @Nullable
     String chargedUser();
+
+    /** Records that a client limit has delayed or refused a call, if the call is metered. */
+    static void limited(Call call) {
+        if (call instanceof CostedCall costed) {
+            costed.markLimited();
+        }
+    }
 
     /** Adds keys that a read has visited, if the call is metered. */
     static void examined(Call call, long keys) {

@@ -1,5 +1,6 @@
 package dev.quoin.core.cost;
 
+import dev.quoin.core.caller.Hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.quoin.protocol.method.EtcdMethods;
@@ -20,16 +21,8 @@ public record CostKey(String user, String client, String method, String prefix) 
 
     /** Returns the key for a client's address with or without a port, and for the first bytes of a key. */
     static CostKey of(String user, String address, String method, byte[] key, int prefixLength) {
-        int end = hostLength(address);
-        boolean hasBrackets = end > 1 && address.charAt(0) == '[' && address.charAt(end - 1) == ']';
-        String host = hasBrackets ? address.substring(1, end - 1) : address.substring(0, end);
-        return new CostKey(shorten(user), shorten(host), method, new String(key, 0, prefixLength, ISO_8859_1));
-    }
-
-    /** Returns the length of an address without its port. */
-    static int hostLength(String address) {
-        int colon = address.lastIndexOf(':');
-        return colon < 0 ? address.length() : colon;
+        return new CostKey(
+                shorten(user), shorten(Hosts.of(address)), method, new String(key, 0, prefixLength, ISO_8859_1));
     }
 
     private static String shorten(String name) {

@@ -1,5 +1,6 @@
 package dev.quoin.core.cost;
 
+import dev.quoin.core.caller.Hosts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
@@ -62,7 +63,7 @@ final class ExpenseBuffer {
             slots = new Row[SLOTS];
         }
         String address = expense.remoteAddress();
-        int hostLength = CostKey.hostLength(address);
+        int hostLength = Hosts.lengthWithoutPort(address);
         int hash = hash(expense, address, hostLength);
         int slot = hash >>> SHIFT;
         Row row = slots[slot];

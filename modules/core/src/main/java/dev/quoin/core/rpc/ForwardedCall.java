@@ -49,6 +49,11 @@ public abstract class ForwardedCall implements Call, Waiter, CostedCall {
     }
 
     @Override
+    public void markLimited() {
+        CostedCall.limited(call);
+    }
+
+    @Override
     public @Nullable String chargedUser() {
         return call instanceof CostedCall costed ? costed.chargedUser() : null;
     }

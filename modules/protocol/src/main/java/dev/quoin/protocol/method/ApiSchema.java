@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import dev.quoin.protocol.check.CheckProto;
 import dev.quoin.protocol.cost.CostProto;
 import dev.quoin.protocol.election.ElectionProto;
 import dev.quoin.protocol.health.HealthProto;
@@ -45,6 +46,7 @@ public final class ApiSchema {
                         AuthRpcProto.getDescriptor(),
                         LockProto.getDescriptor(),
                         ElectionProto.getDescriptor(),
+                        CheckProto.getDescriptor(),
                         CostProto.getDescriptor(),
                         HealthProto.getDescriptor(),
                         ReflectionProto.getDescriptor(),
