@@ -186,7 +186,7 @@ final class Services {
         Agent housekeeping = cluster.housekeeping;
         MemberContext shared =
                 new MemberContext(config.member().id(), housekeeping, host.clock(), storage.store, cluster.consensus);
-        vitals = new MinuteVitals(shared, cluster.quota::bytes);
+        vitals = new MinuteVitals(shared, cluster.quota::bytes, costs);
         costHistory = new CostHistory(
                 shared, costs, new Census(housekeeping, watches, storage.store, readers, costs), vitals);
         pipeline.unary(EtcdMethods.COSTS_LIST, (call, caller, request) -> costHistory.list(call, request));

@@ -35,6 +35,7 @@ public final class Census {
     private final Store store;
     private final Readers readers;
     private final LeaseOwners owners;
+    private final DeletionTable deletions;
     private GroupedCosts watches = new GroupedCosts();
     private GroupedCosts leases = new GroupedCosts();
     private long keys;
@@ -54,6 +55,10 @@ public final class Census {
         this.store = store;
         this.readers = readers;
         this.owners = table.leases();
+        this.deletions = table.deletions();
+        if (table.isEnabled()) {
+            store.onDeletion(deletions);
+        }
     }
 
     /** Runs a task on the agent after a count that began after this call, or after the timeout. */
@@ -108,6 +113,8 @@ public final class Census {
         // A lease that is granted after this line is not checked, because the view may be too old to have it.
         LeaseOwners.Snapshot granted = owners.snapshot();
         try (StoreView view = store.openView()) {
+            // This needs the owners of the leases that have ended, which the next line forgets.
+            deletions.count(view, owners);
             owners.count(granted, id -> LeaseTable.exists(view, id), counted);
             long keyCount = view.count(ALL_KEYS, view.revision());
             finish(() -> {

@@ -1,8 +1,8 @@
 package dev.quoin.core.cost;
 
-import dev.quoin.core.caller.Hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.quoin.core.caller.Hosts;
 import dev.quoin.protocol.method.EtcdMethods;
 
 /**
@@ -15,7 +15,7 @@ public record CostKey(String user, String client, String method, String prefix) 
     static final String OTHERS = "(others)";
 
     /** Bounds the size of a row. The name of a user has no limit, and an address may be the path of a socket. */
-    private static final int MAX_NAME_LENGTH = 128;
+    static final int MAX_NAME_LENGTH = 128;
 
     private static final String ETCD_SERVICES = "/etcdserverpb.";
 

@@ -3,6 +3,7 @@ package dev.quoin.core.cost;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Collects the costs of the current minute. Thread-safe; never blocks for long. A buffer's lock may be held while this
@@ -15,6 +16,7 @@ public final class CostTable {
     private final boolean isEnabled;
     private final ExpenseBuffer[] buffers = new ExpenseBuffer[BUFFERS];
     private final LeaseOwners leases = new LeaseOwners();
+    private final DeletionTable deletions = new DeletionTable();
 
     @GuardedBy("this")
     private final PrefixTotals prefixes;
@@ -50,6 +52,15 @@ public final class CostTable {
     /** Records that the client of a call owns a new lease. */
     public void leaseGranted(long id, Expense grant) {
         leases.add(id, CostKey.of(grant.user(), grant.remoteAddress(), grant.methodName(), grant.key(), 0));
+    }
+
+    /** Returns the client to which this member has granted a lease, unless that is forgotten. */
+    public Optional<CostKey> leaseOwner(long id) {
+        return leases.owner(id);
+    }
+
+    DeletionTable deletions() {
+        return deletions;
     }
 
     LeaseOwners leases() {

@@ -1,7 +1,7 @@
 package dev.quoin.core.cost;
 
-import dev.quoin.core.caller.Hosts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.quoin.core.caller.Hosts;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

@@ -91,7 +91,9 @@ final class GroupedCosts {
                     .bytes(CostRow.CLIENT_FIELD_NUMBER, key.client().getBytes(UTF_8))
                     .bytes(CostRow.METHOD_FIELD_NUMBER, key.method().getBytes(UTF_8))
                     .bytes(CostRow.PREFIX_FIELD_NUMBER, key.prefix().getBytes(ISO_8859_1))
-                    .varint(CostRow.DELETE_REVISION_FIELD_NUMBER, tally.deleteRevision());
+                    .varint(CostRow.DELETE_REVISION_FIELD_NUMBER, tally.deleteRevision())
+                    .varint(CostRow.SLOW_SECONDS_FIELD_NUMBER, tally.slowSeconds())
+                    .bytes(CostRow.MAIN_ERROR_FIELD_NUMBER, tally.mainError().getBytes(UTF_8));
             for (Measure measure : Measure.ALL) {
                 row.varint(measure.field, tally.get(measure));
             }

@@ -21,7 +21,9 @@ import java.util.function.BiConsumer;
  */
 final class HeavyRows {
     static final int CAPACITY = 1024;
-    static final int KEPT_PER_MEASURE = 64;
+
+    /** All rankings together must stay well below 75% of the capacity, so that an eviction frees enough. */
+    static final int KEPT_PER_MEASURE = 640 / Measure.ALL.length;
 
     private static final int MEASURES = Measure.ALL.length;
     private static final long[] NO_HEAD_START = new long[MEASURES];

@@ -3,6 +3,7 @@ package dev.quoin.core.cost;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
@@ -52,6 +53,10 @@ final class LeaseOwners {
     private static boolean isSampled(long id, int level) {
         long mixed = (id ^ id >>> 31) * 0x9E3779B97F4A7C15L;
         return Long.numberOfLeadingZeros((mixed ^ mixed >>> 29) * 0xBF58476D1CE4E5B9L) >= level;
+    }
+
+    synchronized Optional<CostKey> owner(long id) {
+        return Optional.ofNullable(leases.get(id)).map(Sample::owner);
     }
 
     synchronized Snapshot snapshot() {

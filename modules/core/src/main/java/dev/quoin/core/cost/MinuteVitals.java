@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 public final class MinuteVitals {
     private final MemberContext context;
     private final LongSupplier quotaBytes;
+    private final DeletionTable deletions;
     private final Set<Condition.State> states = new ConcurrentSkipListSet<>();
     private volatile @Nullable ProcessVitals process;
 
-    public MinuteVitals(MemberContext context, LongSupplier quotaBytes) {
+    public MinuteVitals(MemberContext context, LongSupplier quotaBytes, CostTable table) {
+        this.deletions = table.deletions();
         this.context = context;
         this.quotaBytes = quotaBytes;
     }
@@ -28,6 +30,7 @@ public final class MinuteVitals {
 
     /** Records the result of a health check. */
     public void observe(Condition condition) {
+        deletions.sample(context.clock().nanoTime(), context.store().revision());
         if (!condition.is(Condition.State.HEALTHY)) {
             states.add(condition.state());
         }
@@ -40,7 +43,8 @@ public final class MinuteVitals {
                 .setTerm(status.term())
                 .setRevision(context.store().revision())
                 .setStoreBytes(context.store().inUseBytes())
-                .setQuotaBytes(quotaBytes.getAsLong());
+                .setQuotaBytes(quotaBytes.getAsLong())
+                .addAllDeletions(deletions.read(endsMinute));
         for (Condition.State state : List.copyOf(states)) {
             vitals.addStates(state.label());
             if (endsMinute) {

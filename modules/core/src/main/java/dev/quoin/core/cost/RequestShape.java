@@ -1,9 +1,12 @@
 package dev.quoin.core.cost;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.quoin.core.store.Keys;
 import dev.quoin.core.wire.WireException;
 import dev.quoin.core.wire.WireReader;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.RangeRequest;
 import dev.quoin.protocol.rpc.RequestOp;
@@ -34,6 +37,7 @@ public final class RequestShape {
 
     private byte[] key = Keys.EMPTY;
     private int prefixLength;
+    private @Nullable String loginName;
     private boolean puts;
     private boolean deletes;
     private boolean hasRangeEnd;
@@ -49,6 +53,7 @@ public final class RequestShape {
     public RequestShape read(EtcdMethods method, ByteBuffer request) {
         key = Keys.EMPTY;
         prefixLength = 0;
+        loginName = null;
         puts = method == EtcdMethods.KV_PUT;
         deletes = method == EtcdMethods.KV_DELETE_RANGE;
         keyField = NO_FIELD;
@@ -60,6 +65,7 @@ public final class RequestShape {
                     choose(request.position(), request.limit(), KEY, RANGE_END);
                 case KV_TXN -> txn(request, request.position(), request.limit(), 0, null);
                 case WATCH -> watch(request);
+                case AUTHENTICATE -> login(request);
                 default -> {}
             }
             if (writes > 1) {
@@ -108,6 +114,16 @@ public final class RequestShape {
         to = messageTo;
         keyField = messageKeyField;
         endField = messageEndField;
+    }
+
+    private void login(ByteBuffer request) {
+        WireReader fields = new WireReader().reset(request);
+        while (fields.next()) {
+            if (fields.field() == AuthenticateRequest.NAME_FIELD_NUMBER) {
+                int length = Math.min(fields.to() - fields.from(), CostKey.MAX_NAME_LENGTH);
+                loginName = UTF_8.decode(request.slice(fields.from(), length)).toString();
+            }
+        }
     }
 
     private void watch(ByteBuffer request) {
@@ -185,6 +201,11 @@ public final class RequestShape {
 
     public int prefixLength() {
         return prefixLength;
+    }
+
+    /** Returns the user that a login names, whether or not the password is right, or null for another request. */
+    public @Nullable String loginName() {
+        return loginName;
     }
 
     /** Returns true if the request may put keys. */

@@ -1,18 +1,27 @@
 package dev.quoin.core.cost;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.quoin.core.wire.WireException;
 import dev.quoin.core.wire.WireReader;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
 import dev.quoin.protocol.rpc.LeaseGrantResponse;
+import dev.quoin.protocol.rpc.LeaseKeepAliveResponse;
 import dev.quoin.protocol.rpc.ResponseHeader;
 import dev.quoin.protocol.rpc.ResponseOp;
 import dev.quoin.protocol.rpc.TxnResponse;
+import dev.quoin.protocol.rpc.WatchResponse;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads single fields of this member's encoded responses, without moving their position. */
 public final class ResponseFacts {
     private static final int MAX_DEPTH = 8;
+
+    /** A longer message of a stream has events, and is not read. */
+    private static final int MAX_REFUSAL_BYTES = 256;
 
     private ResponseFacts() {}
 
@@ -59,6 +68,39 @@ public final class ResponseFacts {
         } catch (WireException e) {
             return 0;
         }
+    }
+
+    /** Returns the error with which a stream's message cancels a watch or denies a renewal, or null if it does not. */
+    public static @Nullable String refusal(EtcdMethods method, ByteBuffer message) {
+        if (message.remaining() > MAX_REFUSAL_BYTES) {
+            return null;
+        }
+        try {
+            return switch (method) {
+                case WATCH -> cancelReason(message);
+                case LEASE_KEEP_ALIVE ->
+                    number(message, message.position(), message.limit(), LeaseKeepAliveResponse.TTL_FIELD_NUMBER) > 0
+                            ? null
+                            : EtcdError.LEASE_NOT_FOUND.text();
+                default -> null;
+            };
+        } catch (WireException e) {
+            return null;
+        }
+    }
+
+    private static @Nullable String cancelReason(ByteBuffer message) {
+        WireReader fields = new WireReader().reset(message);
+        while (fields.next()) {
+            if (fields.field() == WatchResponse.COMPACT_REVISION_FIELD_NUMBER) {
+                return EtcdError.COMPACTED.text();
+            }
+            if (fields.field() == WatchResponse.CANCEL_REASON_FIELD_NUMBER) {
+                return UTF_8.decode(message.slice(fields.from(), fields.to() - fields.from()))
+                        .toString();
+            }
+        }
+        return null;
     }
 
     public static long grantedLease(ByteBuffer response) {

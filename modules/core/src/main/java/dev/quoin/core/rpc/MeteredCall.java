@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * cost table needs no further object for a call.
  */
 final class MeteredCall extends ForwardedCall implements Expense {
+    /** etcd warns about a request that takes this long. */
+    private static final long SLOW_NANOS = 100_000_000;
+
     private final ApiMeters meters;
     private final MethodMeter meter;
     private final byte[] key;
@@ -35,7 +38,9 @@ final class MeteredCall extends ForwardedCall implements Expense {
     private long deleteRevision;
     private long nanos;
     private boolean isRelayed;
-    private boolean hasFailed;
+    private boolean isLimited;
+    private StatusCode outcome = StatusCode.OK;
+    private String error = "";
     private boolean ended;
 
     MeteredCall(
@@ -54,13 +59,14 @@ final class MeteredCall extends ForwardedCall implements Expense {
         this.puts = shape.puts();
         this.deletes = shape.deletes();
         this.requestBytes = requestBytes;
+        this.user = shape.loginName();
         this.begun = meters.clock.nanoTime();
     }
 
     /** Records the caller, which saves a second check of the token when the call ends. */
     void identified(Caller caller) {
         // An external user may act under a role account, whose name does not identify them.
-        if (!caller.isFromProvider()) {
+        if (!caller.isFromProvider() && meter.method != EtcdMethods.AUTHENTICATE) {
             user = caller.username();
         }
     }
@@ -121,12 +127,12 @@ final class MeteredCall extends ForwardedCall implements Expense {
             ended = true;
             long now = meters.clock.nanoTime();
             nanos = now - begun;
-            StatusCode outcome = outcome(code);
+            outcome = outcome(code);
             meter.ended(outcome, nanos);
             meters.refusals.ended(call, outcome, message, now);
             meters.sentBytes.add(responseBytes);
             if (!isRelayed && meters.costs.isEnabled()) {
-                hasFailed = outcome != StatusCode.OK;
+                error = outcome == code ? message : "";
                 // The user is resolved here, so that no token is checked under a lock of the table.
                 user = user == null && code == StatusCode.UNAUTHENTICATED ? "" : user();
                 meters.costs.add(this);
@@ -149,6 +155,11 @@ final class MeteredCall extends ForwardedCall implements Expense {
     @Override
     public void markRelayed() {
         isRelayed = true;
+    }
+
+    @Override
+    public void markLimited() {
+        isLimited = true;
     }
 
     @Override
@@ -180,8 +191,16 @@ final class MeteredCall extends ForwardedCall implements Expense {
     @Override
     public void addTo(Tally tally) {
         boolean waitsForOthers = meter.method == EtcdMethods.LOCK_LOCK || meter.method == EtcdMethods.ELECTION_CAMPAIGN;
+        boolean hasFailed = outcome != StatusCode.OK;
         tally.add(Measure.CALLS, 1);
-        tally.add(Measure.ERRORS, hasFailed ? 1 : 0);
+        if (hasFailed) {
+            tally.addError(error.isEmpty() ? outcome.name() : error);
+        }
+        if (isLimited) {
+            tally.add(Measure.LIMITED_CALLS, 1);
+        } else if (!waitsForOthers && (nanos >= SLOW_NANOS || outcome == StatusCode.UNAVAILABLE)) {
+            tally.addSlow(begun + nanos);
+        }
         tally.add(Measure.NANOS, waitsForOthers ? 0 : nanos);
         tally.add(Measure.REQUEST_BYTES, requestBytes);
         tally.add(Measure.RESPONSE_BYTES, responseBytes);

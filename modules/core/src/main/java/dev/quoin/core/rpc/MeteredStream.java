@@ -37,6 +37,9 @@ final class MeteredStream extends ForwardedCall {
 
     @Override
     public void send(ByteBuffer message) {
+        if (!isPreview && unsentBytes == 0) {
+            costs.inspect(message);
+        }
         sent(message.remaining());
         super.send(message);
     }
@@ -79,6 +82,11 @@ final class MeteredStream extends ForwardedCall {
     }
 
     @Override
+    public void markLimited() {
+        costs.limited();
+    }
+
+    @Override
     public String chargedUser() {
         return costs.user();
     }
@@ -93,7 +101,7 @@ final class MeteredStream extends ForwardedCall {
         if (ended.compareAndSet(false, true)) {
             long now = meters.clock.nanoTime();
             meter.ended(code, now - begun);
-            costs.ended(code, now - begun);
+            costs.ended(code, text, now - begun);
             meters.refusals.ended(call, code, text, now);
             if (observer != null) {
                 observer.ended(code, text, now, now - begun);

@@ -6,11 +6,13 @@ import dev.quoin.core.cost.Expense;
 import dev.quoin.core.cost.KeyPrefix;
 import dev.quoin.core.cost.Measure;
 import dev.quoin.core.cost.RequestShape;
+import dev.quoin.core.cost.ResponseFacts;
 import dev.quoin.core.cost.Tally;
 import dev.quoin.core.store.Keys;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,34 +54,48 @@ final class StreamCosts {
         hasReceived = true;
         RequestShape shape = meters.shapeOf(meter.method, message);
         if (shape.key().length == 0) {
-            charge(sharedPrefix(), Measure.CALLS, 1, Measure.REQUEST_BYTES, message.remaining());
+            chargeRequest(sharedPrefix(), message.remaining());
             return;
         }
         byte[] own = Arrays.copyOf(shape.key(), shape.prefixLength());
         byte[] before = prefix;
         int mismatch = before == null ? -1 : Arrays.mismatch(before, own);
         prefix = mismatch < 0 ? own : Arrays.copyOf(own, KeyPrefix.length(own, mismatch));
-        charge(own, Measure.CALLS, 1, Measure.REQUEST_BYTES, message.remaining());
+        chargeRequest(own, message.remaining());
     }
 
     void sent(int bytes) {
-        charge(sharedPrefix(), Measure.RESPONSE_BYTES, bytes, Measure.CALLS, 0);
+        charge(sharedPrefix(), tally -> tally.add(Measure.RESPONSE_BYTES, bytes));
     }
 
     void examined(long keys) {
-        charge(sharedPrefix(), Measure.EXAMINED_KEYS, keys, Measure.CALLS, 0);
+        charge(sharedPrefix(), tally -> tally.add(Measure.EXAMINED_KEYS, keys));
     }
 
-    void ended(StatusCode code, long nanos) {
-        // Canceling is the usual way to end a stream.
-        boolean hasFailed = code != StatusCode.OK && code != StatusCode.CANCELLED;
+    /** Counts a whole message as an error if it refuses a request of the stream. */
+    void inspect(ByteBuffer message) {
+        String refusal = meters.costs.isEnabled() ? ResponseFacts.refusal(meter.method, message) : null;
+        if (refusal != null) {
+            charge(sharedPrefix(), tally -> tally.addError(refusal));
+        }
+    }
+
+    void limited() {
+        charge(sharedPrefix(), tally -> tally.add(Measure.LIMITED_CALLS, 1));
+    }
+
+    void ended(StatusCode code, String text, long nanos) {
         boolean isTimed =
                 meter.method == EtcdMethods.KV_RANGE_STREAM || meter.method == EtcdMethods.MAINTENANCE_SNAPSHOT;
-        if (!hasReceived || hasFailed) {
-            charge(sharedPrefix(), Measure.CALLS, hasReceived ? 0 : 1, Measure.ERRORS, hasFailed ? 1 : 0);
+        if (!hasReceived) {
+            charge(sharedPrefix(), tally -> tally.add(Measure.CALLS, 1));
+        }
+        // Canceling is the usual way to end a stream.
+        if (code != StatusCode.OK && code != StatusCode.CANCELLED) {
+            charge(sharedPrefix(), tally -> tally.addError(text.isEmpty() ? code.name() : text));
         }
         if (isTimed) {
-            charge(sharedPrefix(), Measure.NANOS, nanos, Measure.CALLS, 0);
+            charge(sharedPrefix(), tally -> tally.add(Measure.NANOS, nanos));
         }
     }
 
@@ -88,8 +104,14 @@ final class StreamCosts {
         return shared == null ? Keys.EMPTY : shared;
     }
 
-    /** Adds two amounts to one row. */
-    private void charge(byte[] key, Measure first, long firstAmount, Measure second, long secondAmount) {
+    private void chargeRequest(byte[] key, int bytes) {
+        charge(key, tally -> {
+            tally.add(Measure.CALLS, 1);
+            tally.add(Measure.REQUEST_BYTES, bytes);
+        });
+    }
+
+    private void charge(byte[] key, Consumer<Tally> amounts) {
         if (!meters.costs.isEnabled()) {
             return;
         }
@@ -122,8 +144,7 @@ final class StreamCosts {
 
             @Override
             public void addTo(Tally tally) {
-                tally.add(first, firstAmount);
-                tally.add(second, secondAmount);
+                amounts.accept(tally);
             }
         });
     }

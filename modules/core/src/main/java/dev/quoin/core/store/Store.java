@@ -33,6 +33,7 @@ public final class Store {
     private final CommittedState committed;
     private final StoreUsage usage;
     private final Removals removals = new Removals();
+    private volatile DeletionListener deletionListener = (_, _, _, _) -> {};
     private final VersionIndex index;
     private final ClientViews clientViews;
     private final KnownBlocks blocks;
@@ -236,6 +237,15 @@ public final class Store {
 
     public Removals removals() {
         return removals;
+    }
+
+    /** Replaces the listener for deletions. Thread-safe. */
+    public void onDeletion(DeletionListener listener) {
+        deletionListener = listener;
+    }
+
+    DeletionListener deletionListener() {
+        return deletionListener;
     }
 
     /** Returns the lock that a thread holds while it has a transaction, or replaces the content. */

@@ -172,6 +172,9 @@ public final class StoreTxn extends StoreView {
         commitPartIfFull();
         long nextRevision = current + 1;
         KvRecord previous = rows.change(nextRevision, changes, key, before);
+        if (previous != null) {
+            store.deletionListener().deleted(key, nextRevision, previous.createRevision(), previous.lease());
+        }
         // Watchers get the version from before the revision.
         byte[] beforeRevision = previous != null && previous.modRevision() == nextRevision ? replaced(key) : before;
         rows.delete();

@@ -11,6 +11,7 @@ import dev.quoin.protocol.cost.CostListRequest;
 import dev.quoin.protocol.cost.CostListResponse;
 import dev.quoin.protocol.cost.CostMinute;
 import dev.quoin.protocol.cost.CostRow;
+import dev.quoin.protocol.cost.KeyDeletion;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.protocol.rpc.DeleteRangeResponse;
@@ -88,6 +89,107 @@ class CostsTest {
                         tuple("Put /c/", 0L, 1L, 0L, 0L),
                         tuple("DeleteRange /a/", 0L, 0L, 2L, revision),
                         tuple("Txn /b/", 0L, 0L, 3L, revision + 1));
+    }
+
+    @Test
+    void recordsTheMainErrorOfCallsAndWatches() throws IOException {
+        start();
+        for (int i = 0; i < 3; i++) {
+            member.put("/app/key", "v").response();
+            call(EtcdMethods.KV_PUT, "key: '/app/key' lease: 404");
+        }
+        call(EtcdMethods.KV_PUT, "key: '/app/missing' ignore_value: true");
+        call(EtcdMethods.KV_COMPACT, "revision: 3");
+        RecordedCall watch = member.begin(
+                EtcdMethods.WATCH,
+                request(EtcdMethods.WATCH, "create_request { key: '/app/key' start_revision: 1 }"),
+                headers);
+        cluster.runUntil("the watch is canceled", () -> watch.messages().size() == 2);
+
+        assertThat(rows(member))
+                .filteredOn(row -> row.getErrors() > 0)
+                .extracting(CostRow::getMethod, CostRow::getErrors, CostRow::getMainError)
+                .containsExactlyInAnyOrder(
+                        tuple("Put", 4L, "etcdserver: requested lease not found"),
+                        tuple("Watch", 1L, "etcdserver: mvcc: required revision has been compacted"));
+    }
+
+    @Test
+    void chargesALoginToTheUserThatItNames() throws IOException {
+        start();
+        call(EtcdMethods.AUTH_USER_ADD, "name: 'root' password: 'pw'");
+        call(EtcdMethods.AUTH_USER_GRANT_ROLE, "user: 'root' role: 'root'");
+        call(EtcdMethods.AUTH_ENABLE, "");
+        logIn("root");
+        call(EtcdMethods.AUTHENTICATE, "name: 'ann' password: 'wrong'");
+
+        assertThat(rows(member))
+                .filteredOn(row -> row.getMethod().equals("Authenticate"))
+                .extracting(CostRow::getUser, CostRow::getErrors)
+                .containsExactlyInAnyOrder(tuple("root", 0L), tuple("ann", 1L));
+    }
+
+    @Test
+    void countsSlowCallsAndTheirSeconds() throws IOException {
+        start();
+        member.put("/app/key", "fast").response();
+        for (int i = 0; i < 3; i++) {
+            member.data
+                    .host
+                    .disk()
+                    .stallSyncsUntil(
+                            cluster.simulation.now() + Duration.ofMillis(300).toNanos());
+            member.put("/app/key", "slow").response();
+            cluster.run(Duration.ofSeconds(1));
+        }
+
+        assertThat(rows(member))
+                .filteredOn(row -> row.getMethod().equals("Put"))
+                .extracting(CostRow::getCalls, CostRow::getSlowCalls, row -> Long.bitCount(row.getSlowSeconds()))
+                .containsExactly(tuple(4L, 3L, 3));
+    }
+
+    @Test
+    void recordsEachLargeDeletionWithTheKeysBeforeAndAfter() throws IOException {
+        start();
+        call(EtcdMethods.LEASE_GRANT, "ID: 7 TTL: 45");
+        for (int i = 0; i < 60; i++) {
+            member.put("/app/conf/a/" + i, "v").response();
+            member.put("/app/conf/b/" + i, "v").response();
+            call(EtcdMethods.KV_PUT, "key: '/nodes/" + i + "' lease: 7");
+        }
+        cluster.run(Duration.ofSeconds(40));
+        call(EtcdMethods.KV_DELETE_RANGE, "key: '/app/conf/a/0'");
+        long revision = DeleteRangeResponse.parseFrom(
+                        call(EtcdMethods.KV_DELETE_RANGE, "key: '/app/conf/a/' range_end: '/app/conf/a0'")
+                                .response())
+                .getHeader()
+                .getRevision();
+        for (int i = 0; i < 30; i++) {
+            member.put("/jobs/" + i, "v").response();
+        }
+        for (int i = 0; i < 30; i++) {
+            call(EtcdMethods.KV_DELETE_RANGE, "key: '/jobs/" + i + "'");
+        }
+        cluster.run(Duration.ofSeconds(10));
+
+        List<KeyDeletion> deletions = list(member, "").getMinutesList().stream()
+                .flatMap(minute -> minute.getVitals().getDeletionsList().stream())
+                .toList();
+        assertThat(deletions)
+                .extracting(
+                        each -> each.getPrefix().toStringUtf8(),
+                        KeyDeletion::getRevisions,
+                        KeyDeletion::getKeysBefore,
+                        KeyDeletion::getKeysAfter,
+                        KeyDeletion::getYoungKeys,
+                        KeyDeletion::getLease)
+                .contains(
+                        tuple("/app/conf/a/", 1L, 59L, 0L, 0L, 0L),
+                        tuple("/jobs/", 30L, 30L, 0L, 30L, 0L),
+                        tuple("/nodes/", 1L, 60L, 0L, 0L, 7L));
+        assertThat(deletions.getFirst().getLeaseClient()).isNotEmpty();
+        assertThat(deletions).extracting(KeyDeletion::getFirstRevision).contains(revision);
     }
 
     @Test
