@@ -9,6 +9,8 @@ module dev.quoin.node {
     requires org.slf4j;
 
     exports dev.quoin.node;
+    exports dev.quoin.node.check to
+            dev.quoin.distribution;
     exports dev.quoin.node.start to
             dev.quoin.distribution;
 }

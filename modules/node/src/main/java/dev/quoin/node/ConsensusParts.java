@@ -6,6 +6,7 @@ import dev.quoin.api.consensus.StateMachine;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.support.HeapSize;
+import dev.quoin.backup.upload.BackupFault;
 import dev.quoin.backup.upload.BackupOptions;
 import dev.quoin.backup.upload.BackupSource;
 import dev.quoin.backup.upload.CommandBuffer;
@@ -306,6 +307,10 @@ final class ConsensusParts {
     /** Called by the engine, and so only after {@link #start}. */
     private long chooseSuccessor(List<Long> candidates) {
         return leadership.successorAfterStall(candidates);
+    }
+
+    List<BackupFault> backupFaults() {
+        return backup == null ? List.of() : backup.faults();
     }
 
     /** Transfers leadership before this member stops. */

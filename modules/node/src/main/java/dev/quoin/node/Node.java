@@ -14,6 +14,7 @@ import dev.quoin.core.cluster.ClusterTable;
 import dev.quoin.core.cluster.ImportMark;
 import dev.quoin.core.cluster.KnownMember;
 import dev.quoin.core.cluster.StoredMembership;
+import dev.quoin.core.cost.CostJournal;
 import dev.quoin.core.cost.ProcessVitals;
 import dev.quoin.core.peer.PeerDirectory;
 import dev.quoin.core.quota.QuotaMetric;
@@ -22,7 +23,9 @@ import dev.quoin.core.store.RecoveryMark;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.store.StoreView;
 import dev.quoin.core.store.Tables;
+import dev.quoin.node.check.MachineFacts;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -188,6 +191,49 @@ public final class Node implements AutoCloseable {
     /** Sets the source of the measurements of the process that each minute of the cost table records. */
     public void setProcessVitals(ProcessVitals source) {
         services.vitals.setProcess(source);
+    }
+
+    /** Sets the source of the facts about the process that the health checks need. Must precede {@link #start}. */
+    public void setMachineFacts(MachineFacts source) {
+        services.machine = source;
+    }
+
+    /**
+     * Keeps the cost table in a directory, and records there how this process ends. Must precede {@link #start}.
+     * Without a later call of {@link #recordStop}, the next start reports a crash.
+     */
+    public void keepEvidenceIn(Path directory) {
+        services.journal = parts.add(new CostJournal(environment.host(), directory, memberId()));
+    }
+
+    /**
+     * Records a clean stop, and saves the unfinished minute of the cost table.
+     *
+     * @param done runs after the writes, and never if the disk hangs; must not block
+     */
+    public void recordStop(Runnable done) {
+        CostJournal journal = services.journal;
+        if (journal == null) {
+            done.run();
+        } else {
+            journal.markStopped();
+            services.costHistory.saveNow(() -> journal.afterWrites(done));
+        }
+    }
+
+    /**
+     * Records that the process exits after a fatal error. Needs no thread that may have failed. Thread-safe.
+     *
+     * @param done runs after the write, and never if the disk hangs; must not block
+     */
+    public void recordFatalError(Runnable done) {
+        CostJournal journal = services.journal;
+        if (journal == null) {
+            done.run();
+        } else {
+            journal.markFailed();
+            journal.afterWrites(done);
+        }
     }
 
     /** Makes all applied entries durable in the store. Thread-safe. */

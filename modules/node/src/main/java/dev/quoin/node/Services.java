@@ -14,7 +14,9 @@ import dev.quoin.core.concurrency.LocalApi;
 import dev.quoin.core.concurrency.LockService;
 import dev.quoin.core.cost.Census;
 import dev.quoin.core.cost.CostHistory;
+import dev.quoin.core.cost.CostJournal;
 import dev.quoin.core.cost.CostTable;
+import dev.quoin.core.cost.MinuteChecks;
 import dev.quoin.core.cost.MinuteVitals;
 import dev.quoin.core.externalauth.AuthRetries;
 import dev.quoin.core.externalauth.ExternalGate;
@@ -64,9 +66,16 @@ import dev.quoin.core.rpc.StatusService;
 import dev.quoin.core.rpc.TokenWaits;
 import dev.quoin.core.rpc.WritePath;
 import dev.quoin.core.watch.WatchLister;
+import dev.quoin.core.watch.WatchSurvey;
+import dev.quoin.node.check.HealthChecks;
+import dev.quoin.node.check.MachineFacts;
+import dev.quoin.node.check.MemberFacts;
+import dev.quoin.node.check.MemberNames;
 import dev.quoin.node.health.HealthPages;
 import dev.quoin.protocol.method.EtcdMethods;
+import java.util.Optional;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The third stage of assembly: the client services and the HTTP endpoints. */
 final class Services {
@@ -76,7 +85,14 @@ final class Services {
     final LeaderStreams leaderStreams = new LeaderStreams();
     final ApiMeters meters;
     final MinuteVitals vitals;
-    private final CostHistory costHistory;
+    final CostHistory costHistory;
+
+    /** The facts about the process and the files for evidence. The server sets both before the start. */
+    volatile MachineFacts machine = MachineFacts.NONE;
+
+    volatile @Nullable CostJournal journal;
+
+    private final HealthChecks healthChecks;
     private final Relay relay;
     private final Agent relayAgent;
     private final NodeConfig config;
@@ -187,8 +203,16 @@ final class Services {
         MemberContext shared =
                 new MemberContext(config.member().id(), housekeeping, host.clock(), storage.store, cluster.consensus);
         vitals = new MinuteVitals(shared, cluster.quota::bytes, costs);
+        MinuteChecks failedChecks = new MinuteChecks();
         costHistory = new CostHistory(
-                shared, costs, new Census(housekeeping, watches, storage.store, readers, costs), vitals);
+                shared,
+                config.member().name(),
+                costs,
+                new Census(housekeeping, watches, storage.store, readers, costs),
+                vitals,
+                failedChecks);
+        healthChecks = parts.add(new HealthChecks(host, relayAgent, facts(context, costs), failedChecks));
+        pipeline.unary(EtcdMethods.CHECKS_LIST, (call, caller, request) -> healthChecks.list(call));
         pipeline.unary(EtcdMethods.COSTS_LIST, (call, caller, request) -> costHistory.list(call, request));
         Contenders contenders = new Contenders(
                 new LocalApi(pipeline.forInternalCalls(), waiting),
@@ -213,6 +237,23 @@ final class Services {
         peerPages = forPeers(checks);
     }
 
+    private MemberFacts facts(MemberContext context, CostTable costs) {
+        return new MemberFacts(
+                context,
+                new MemberNames(config.member()),
+                cluster.health,
+                cluster.peers,
+                cluster.exchange,
+                cluster.monitor,
+                cluster.quota::bytes,
+                config.options().compaction(),
+                new WatchSurvey(storage.watches),
+                costs,
+                cluster::backupFaults,
+                () -> Optional.ofNullable(journal),
+                () -> machine);
+    }
+
     private HeapBudget gateBudget(String name) {
         RequestOptions limits = config.options().requests();
         long bytes = Math.max(limits.heapBytes() / 8, 3L * limits.maxBytes());
@@ -221,7 +262,12 @@ final class Services {
 
     /** Starts to check the member's condition. Call this after the consensus engine has started. */
     void start() {
+        CostJournal files = journal;
+        if (files != null) {
+            costHistory.keepIn(files);
+        }
         costHistory.start();
+        healthChecks.start();
         cluster.health.start(relayAgent, relay.progress(), condition -> {
             vitals.observe(condition);
             leaderStreams.check(condition, cluster.health.movableClients());

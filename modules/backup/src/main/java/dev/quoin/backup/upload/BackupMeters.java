@@ -4,8 +4,10 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Meters;
 import dev.quoin.backup.Checkpoint;
 import dev.quoin.backup.Point;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,9 @@ final class BackupMeters {
     private final Meters.Counter gaps;
     private final Meters.Counter damage;
     private final Clock clock;
+    private volatile @Nullable Damage unrepaired;
+
+    private record Damage(long sinceNanos, String problem) {}
 
     BackupMeters(BackupOptions options, Supplier<Optional<TimelineWriter>> writer) {
         clock = options.host().clock();
@@ -57,13 +62,22 @@ final class BackupMeters {
     void damaged(String problem) {
         damage.increment();
         withdraw();
+        unrepaired = new Damage(clock.nanoTime(), problem);
         LOG.atWarn()
                 .addKeyValue("error", problem)
                 .log("the newest point of the backup cannot be restored; uploading a new base");
     }
 
+    /** Returns the damage that no new base has repaired yet. Thread-safe. */
+    Optional<BackupFault> fault() {
+        return Optional.ofNullable(unrepaired)
+                .map(found -> new BackupFault(
+                        BackupFault.Kind.DAMAGE, Duration.ofNanos(clock.nanoTime() - found.sinceNanos), found.problem));
+    }
+
     /** Stops reporting a restorable point. */
     void withdraw() {
+        unrepaired = null;
         restorableRevision.set(0);
         restorableTime.set(0);
         baseTime.set(0);
@@ -73,6 +87,7 @@ final class BackupMeters {
     void uploaded(TimelineWriter writer) {
         Checkpoint base = writer.base();
         if (base != null) {
+            unrepaired = null;
             Point end = writer.previous().end().orLater(base.point());
             restorableRevision.set((double) end.revision());
             // After a clock was ahead, the timeline's times are in the future. They would hide a later outage.

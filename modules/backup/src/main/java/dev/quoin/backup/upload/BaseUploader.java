@@ -6,11 +6,14 @@ import dev.quoin.api.host.Meters;
 import dev.quoin.backup.Timeline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +68,13 @@ final class BaseUploader {
 
     Agent agent() {
         return agent;
+    }
+
+    /** Returns the faults of the bases and of the retention. Thread-safe. */
+    List<BackupFault> faults() {
+        return Stream.of(jobFailures.fault(BackupFault.Kind.BASE), retentionFailures.fault(BackupFault.Kind.RETENTION))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** Returns true if no job is running or has failed recently. */

@@ -7,6 +7,8 @@ import dev.quoin.api.peer.ClusterException;
 import dev.quoin.api.peer.Completion;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +49,9 @@ public final class ContinuousBackup implements AutoCloseable {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
+    /** The time that one upload may take before it counts as overdue. */
+    private static final Duration UPLOAD_GRACE = Duration.ofSeconds(20);
+
     private sealed interface State {}
 
     /** The archive has not passed its test. Followers test it too, which reveals a wrong configuration early. */
@@ -71,6 +76,10 @@ public final class ContinuousBackup implements AutoCloseable {
     private volatile boolean leaving;
     private volatile boolean stopping;
     private volatile State state = new Probing();
+    private volatile boolean started;
+
+    /** The last time at which this member uploaded a segment, or had no duty to upload one. */
+    private volatile long progressAt;
 
     /** Starts the threads. The archive is not called before {@link #start}. */
     public ContinuousBackup(BackupOptions options, BackupSource source) {
@@ -90,7 +99,30 @@ public final class ContinuousBackup implements AutoCloseable {
 
     /** Starts to upload whenever this member is the leader. */
     public void start() {
+        progressAt = clock.nanoTime();
+        started = true;
         agent.offer(() -> run(this::step));
+    }
+
+    /** Returns the current faults. A follower only tests the archive, so it knows no others. Thread-safe. */
+    public List<BackupFault> faults() {
+        boolean leads = source.consensus().status().leader();
+        if (!started || (!leads && !(state instanceof Probing))) {
+            return List.of();
+        }
+        List<BackupFault> faults = new ArrayList<>();
+        failures.fault(BackupFault.Kind.LOG).ifPresent(faults::add);
+        Duration silence = Duration.ofNanos(clock.nanoTime() - progressAt);
+        Duration expected =
+                options.interval().multipliedBy(UploadSession.IDLE_INTERVALS).plus(UPLOAD_GRACE);
+        if (faults.isEmpty() && silence.compareTo(expected) > 0) {
+            faults.add(new BackupFault(BackupFault.Kind.OVERDUE, silence, ""));
+        }
+        if (leads) {
+            faults.addAll(bases.faults());
+            meters.fault().ifPresent(faults::add);
+        }
+        return faults;
     }
 
     /**
@@ -148,6 +180,7 @@ public final class ContinuousBackup implements AutoCloseable {
     private void standBy() throws IOException {
         ConsensusStatus status = source.consensus().status();
         if (!status.leader()) {
+            progressAt = clock.nanoTime();
             if (status.leaderId() != 0) {
                 // Only the leader checks the archive, so this member would not notice the loss of its last point.
                 meters.withdraw();
@@ -204,6 +237,7 @@ public final class ContinuousBackup implements AutoCloseable {
     private void append(UploadSession session, long completeUntil) throws IOException {
         if (session.append(completeUntil)) {
             failures.succeeded();
+            progressAt = clock.nanoTime();
             stepAfter(0);
         } else {
             detach();

@@ -6,8 +6,10 @@ import dev.quoin.api.host.Label;
 import dev.quoin.api.host.Meters;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,12 @@ final class Failures {
     private final BooleanSupplier stopping;
     private int consecutive;
     private long logged;
+    private long failingSince;
+
+    /** Null unless the last 2 attempts have failed. */
+    private volatile @Nullable Streak streak;
+
+    private record Streak(long sinceNanos, String error) {}
 
     /** Creates an instance for the use of one thread. */
     Failures(String task, Host host, BooleanSupplier stopping) {
@@ -47,15 +55,18 @@ final class Failures {
             operation.run();
             return true;
         } catch (IOException | RuntimeException | LinkageError | ServiceConfigurationError e) {
-            consecutive++;
+            String error = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
+            if (consecutive++ == 0) {
+                failingSince = clock.nanoTime();
+            } else {
+                streak = new Streak(failingSince, error);
+            }
             total.increment();
             if (!stopping.getAsBoolean() && clock.nanoTime() - logged >= LOG_INTERVAL) {
                 logged = clock.nanoTime();
                 LOG.atWarn()
                         .addKeyValue("task", task)
-                        .addKeyValue(
-                                "error",
-                                e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString())
+                        .addKeyValue("error", error)
                         .log("backup failed; will retry");
             }
             return false;
@@ -70,7 +81,14 @@ final class Failures {
                     .addKeyValue("failures", consecutive)
                     .log("backup recovered");
             consecutive = 0;
+            streak = null;
         }
+    }
+
+    /** Returns the fault if the task has failed again after a failure. Thread-safe. */
+    Optional<BackupFault> fault(BackupFault.Kind kind) {
+        return Optional.ofNullable(streak)
+                .map(last -> new BackupFault(kind, Duration.ofNanos(clock.nanoTime() - last.sinceNanos), last.error));
     }
 
     /** Returns a delay that starts at 1 s and doubles with each consecutive failure. */

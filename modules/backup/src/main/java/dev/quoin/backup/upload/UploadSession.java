@@ -24,7 +24,7 @@ final class UploadSession implements AutoCloseable {
     private static final Duration HEAD_PAUSE = Duration.ofMillis(1500);
 
     /** An idle cluster uploads an empty segment after this many intervals. */
-    private static final int IDLE_INTERVALS = 10;
+    static final int IDLE_INTERVALS = 10;
 
     /** A base is also due after commands of this multiple of the store's size. That bounds the time of a restore. */
     private static final int LOG_FACTOR = 4;

@@ -165,6 +165,7 @@ final class AuditedRequests {
                     AUTH_USER_LIST,
                     AUTH_ROLE_LIST,
                     COSTS_LIST,
+                    CHECKS_LIST,
                     HEALTH_LIST,
                     REFLECTION,
                     REFLECTION_ALPHA,

@@ -36,6 +36,11 @@ final class SlowStreams {
         }
     }
 
+    /** Returns true if a stream has events waiting, and its client has read nothing during the last checks. */
+    static boolean hasStoppedReading(WatchStream stream) {
+        return stream.behind > 0 && stream.idleChecks > MAX_IDLE_CHECKS;
+    }
+
     private void check() {
         isScheduled = false;
         long first = ring.last() + 1;

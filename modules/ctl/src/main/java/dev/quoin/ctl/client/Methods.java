@@ -26,6 +26,7 @@ final class Methods {
             LEASE_LEASES,
             MEMBER_LIST,
             COSTS_LIST,
+            CHECKS_LIST,
             MAINTENANCE_ALARM,
             MAINTENANCE_STATUS,
             MAINTENANCE_HASH,

@@ -54,6 +54,7 @@ final class AdmissionGate extends ChannelInboundHandlerAdapter {
             return;
         }
         if (refusal.isPresent()) {
+            RefusedHandshakes.refused(settings.tls().sideName(), context.channel(), refusal.get());
             settings.refusals().refused(context.channel(), refusal.get());
             context.close();
             return;

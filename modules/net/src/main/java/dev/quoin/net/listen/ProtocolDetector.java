@@ -120,6 +120,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         LOG.debug("handshake with {} failed", ctx.channel().remoteAddress(), cause);
+        RefusedHandshakes.failed(settings.tls().sideName(), ctx.channel(), cause);
         settings.refusals().failed(ctx.channel(), cause);
         ctx.close();
     }

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes a handshake failure in one line, using Go's wording for the libraries' error codes. */
 public final class TlsFailure {
+    /** The reason if the remote end does not speak TLS. */
+    public static final String NOT_TLS = "tls: first record does not look like a TLS handshake";
+
     private static final int MAX_DEPTH = 10;
 
     /** Matches an alert from the remote end, in the format of either library. */
@@ -81,7 +84,7 @@ public final class TlsFailure {
                     + alert.group(1).toLowerCase(Locale.ROOT).replace('_', ' ');
         }
         if (message.contains("HTTP_REQUEST") || message.contains("not an SSL/TLS record")) {
-            return "tls: first record does not look like a TLS handshake";
+            return NOT_TLS;
         }
         return "tls: " + message;
     }

@@ -6,6 +6,8 @@ import static dev.quoin.protocol.method.MethodKind.UNARY;
 
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
+import dev.quoin.protocol.check.CheckListRequest;
+import dev.quoin.protocol.check.CheckListResponse;
 import dev.quoin.protocol.cost.CostListRequest;
 import dev.quoin.protocol.cost.CostListResponse;
 import dev.quoin.protocol.election.*;
@@ -120,6 +122,7 @@ public enum EtcdMethods {
             ServerReflectionResponse.class),
     /** A Quoin extension. */
     COSTS_LIST("/quoinpb.Costs/List", UNARY, CostListRequest.class, CostListResponse.class),
+    CHECKS_LIST("/quoinpb.Checks/List", UNARY, CheckListRequest.class, CheckListResponse.class),
     /** A Quoin extension. */
     RECORDER_RECORD("/quoinpb.Recorder/Record", SERVER_STREAM, RecordRequest.class, RecordResponse.class),
     /** A Quoin extension. */

@@ -1,6 +1,8 @@
 package dev.quoin.server.data;
 
 import dev.quoin.api.config.ConfigException;
+import dev.quoin.api.internal.CostSlot;
+import dev.quoin.core.cost.CostJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,8 @@ final class ForeignFiles {
             DataDirectory.JOINS_RESTORE,
             DataDirectory.LAST_COMMAND,
             DataDirectory.FLOORS,
+            CostSlot.FILE,
+            CostJournal.PROCESS_FILE,
             "forced",
             "forced-bump",
             "quota");

@@ -36,6 +36,7 @@ public final class ThreadHost implements Host {
     private final IntConsumer halt;
     private volatile FailureExplainer blame = thrown -> null;
     private volatile Consumer<@Nullable Throwable> beforeHalt = cause -> {};
+    private volatile Runnable recordFatalError = () -> {};
     private volatile @Nullable Runnable storeSync;
 
     /** Translates a failure into a more helpful message for the operator. */
@@ -127,6 +128,11 @@ public final class ThreadHost implements Host {
         beforeHalt = task;
     }
 
+    /** Sets the task that records a fatal error for the next start. It must not wait long for the disk. */
+    public void recordFatalErrorThrough(Runnable task) {
+        recordFatalError = task;
+    }
+
     /** Sets the task that syncs the member's store for {@link #fatalAfterSync}. */
     public void syncStoreThrough(Runnable task) {
         storeSync = task;
@@ -157,6 +163,7 @@ public final class ThreadHost implements Host {
                 LOG.error(EXITING, "exiting after a fatal error: {}", line);
             }
             beforeHalt.accept(cause);
+            recordFatalError.run();
         } finally {
             halt.accept(FATAL_EXIT_CODE);
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** The Prometheus collectors, one per metric name, with one series per label set. Thread-safe. */
@@ -97,6 +98,16 @@ final class Collectors {
                         .register(registry));
     }
 
+    double read(String name, String... labelValues) {
+        DoubleSupplier value = supplier(name, List.of(labelValues));
+        return value == null ? 0 : value.getAsDouble();
+    }
+
+    private synchronized @Nullable DoubleSupplier supplier(String name, List<String> labelValues) {
+        Series series = callbacks.get(name);
+        return series == null ? null : series.get(labelValues);
+    }
+
     private synchronized Series series(String name, DoubleSupplier value, Label... labels) {
         Series series = callbacks.computeIfAbsent(name, any -> new Series());
         series.put(values(labels), value);
@@ -118,6 +129,10 @@ final class Collectors {
     /** The value suppliers for one metric name, keyed by label values. */
     private static final class Series {
         private final Map<List<String>, DoubleSupplier> suppliers = new LinkedHashMap<>();
+
+        synchronized @Nullable DoubleSupplier get(List<String> labels) {
+            return suppliers.get(labels);
+        }
 
         synchronized void put(String[] labels, DoubleSupplier value) {
             suppliers.put(List.of(labels), value);

@@ -57,6 +57,11 @@ public final class PrometheusMeters implements Meters {
         exposition.beforeFirstScrape(task);
     }
 
+    /** Returns the value of a series that was registered with a supplier, or 0 if there is none. */
+    public double read(String name, String... labelValues) {
+        return collectors.read(name, labelValues);
+    }
+
     /** Returns the renderer for all metrics. */
     public Exposition exposition() {
         return exposition;

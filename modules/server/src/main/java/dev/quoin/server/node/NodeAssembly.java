@@ -129,6 +129,13 @@ final class NodeAssembly {
             admission.observe(new PeerView(node, hub, home.plan().identity().clusterId()), node.registeredPeerUrls());
             host.syncStoreThrough(node::syncStore);
             node.setProcessVitals(monitor.vitals());
+            node.setMachineFacts(new ProcessFacts(
+                    List.of(home.directory().member(), home.log()),
+                    authenticator,
+                    host.meters(),
+                    embedding instanceof OwnProcess));
+            node.keepEvidenceIn(home.directory().member());
+            host.recordFatalErrorThrough(() -> EndRecord.ofFatalError(node).await());
             if (embedding instanceof OwnProcess) {
                 HeapAccounts.setForProcess(node.heap());
             }
@@ -180,6 +187,7 @@ final class NodeAssembly {
                 KnobSettings.ofProcess().requireAllAsked();
             }
         } catch (RuntimeException e) {
+            EndRecord.ofStop(assembly.node).await();
             assembly.opened.close();
             throw e;
         }

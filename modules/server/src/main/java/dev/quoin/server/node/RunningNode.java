@@ -129,11 +129,14 @@ final class RunningNode implements AutoCloseable {
     @Override
     public void close() {
         disk.close();
+        // The record is written while the leadership moves and the clients leave.
+        EndRecord end = EndRecord.ofStop(node);
         handOver();
         CompletableFuture<Void> ended = new CompletableFuture<>();
         node.endStreams(() -> ended.complete(null));
         ended.completeOnTimeout(null, END_STREAMS_MILLIS, TimeUnit.MILLISECONDS).join();
         transports.forEach(serving -> serving.transport().stop(stopGrace));
+        end.await();
         opened.close();
     }
 

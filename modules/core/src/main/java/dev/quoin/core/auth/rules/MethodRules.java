@@ -97,7 +97,7 @@ public record MethodRules(Guard guard, CallKind kind, StreamKind stream, Set<Tra
             case MAINTENANCE_STATUS -> unary(Guard.USER, CallKind.LOCAL, Trait.ON_LEARNER);
             case MAINTENANCE_DEFRAGMENT, MAINTENANCE_HASH, MAINTENANCE_HASH_KV, QUOTAS_LIST, WATCHERS_LIST ->
                 unary(Guard.LOCAL_ADMIN, CallKind.LOCAL);
-            case COSTS_LIST -> unary(Guard.LOCAL_ADMIN, CallKind.LOCAL, Trait.ON_LEARNER);
+            case COSTS_LIST, CHECKS_LIST -> unary(Guard.LOCAL_ADMIN, CallKind.LOCAL, Trait.ON_LEARNER);
             case QUOTAS_USAGE -> unary(Guard.LOCAL_ADMIN, CallKind.LOCAL);
             case MAINTENANCE_MOVE_LEADER -> unary(Guard.LOCAL_ADMIN, CallKind.UNRELAYED);
             case MAINTENANCE_SNAPSHOT ->

@@ -10,6 +10,7 @@ import dev.quoin.ctl.client.RpcException;
 import dev.quoin.ctl.command.cost.CostRanking;
 import dev.quoin.ctl.command.cost.CostReader;
 import dev.quoin.ctl.command.cost.Display;
+import dev.quoin.ctl.command.cost.StoredCosts;
 import dev.quoin.ctl.command.cost.Times;
 import dev.quoin.ctl.run.Groups;
 import dev.quoin.ctl.run.Run;
@@ -36,7 +37,8 @@ public final class TopCommand {
                 .describe("Shows each member's role and lag, and the cluster's "
                         + "rates, latencies and alarms. Refreshes until you press q. "
                         + "If the output is not a terminal, prints once. "
-                        + "With --by, also shows the heaviest clients of all members, which needs the role root.")
+                        + "With --by, also shows the heaviest clients of all members, which needs the role root. "
+                        + "With --data-dir, prints only the costs that those members have saved.")
                 .in(Groups.OVERVIEW)
                 .flags(
                         Flag.duration("interval", "2s", "refresh interval"),
@@ -47,6 +49,7 @@ public final class TopCommand {
                         Flag.string("sort", "", "the column to sort the costs by: " + TopCosts.sortValues()),
                         Flag.number("limit", 20, "the maximum number of rows of costs"),
                         Flag.bool("prefixes", "show the prefixes with the most written bytes and writes"))
+                .flags(StoredCosts.flags().toArray(Flag[]::new))
                 .does(arguments -> top(new Run(arguments)));
     }
 
@@ -59,12 +62,15 @@ public final class TopCommand {
         boolean isJson = Display.isJson(run);
         CostRanking.Options options = TopCosts.options(run.flags());
         Instant at = run.flags().isGiven("at") ? Times.parse(run.flags().text("at"), Instant.now()) : null;
+        if (StoredCosts.isRequested(run) && options != null) {
+            print(run, TopCosts.stored(run, options, at, run.flags().duration("window")));
+            return;
+        }
         try (Client cluster = run.open();
                 CostReader reader = new CostReader(run, cluster)) {
             TopCosts costs = options == null ? null : new TopCosts(reader, options);
             if (costs != null && at != null) {
-                TopCosts.Report report = costs.at(at, run.flags().duration("window"));
-                print(run, isJson ? List.of(Display.json(Map.of("costs", report.fields()))) : report.lines());
+                print(run, costs.at(at, run.flags().duration("window")));
                 return;
             }
             try (Sampler sampler = new Sampler(run, cluster)) {
@@ -87,6 +93,10 @@ public final class TopCommand {
     private static boolean isTerminal() {
         Console console = System.console();
         return console != null && console.isTerminal();
+    }
+
+    private static void print(Run run, TopCosts.Report report) {
+        print(run, Display.isJson(run) ? List.of(Display.json(Map.of("costs", report.fields()))) : report.lines());
     }
 
     private static void print(Run run, List<String> lines) {

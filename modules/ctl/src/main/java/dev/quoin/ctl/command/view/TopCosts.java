@@ -10,7 +10,9 @@ import dev.quoin.ctl.command.cost.Column;
 import dev.quoin.ctl.command.cost.CostRanking;
 import dev.quoin.ctl.command.cost.CostReader;
 import dev.quoin.ctl.command.cost.MemberCosts;
+import dev.quoin.ctl.command.cost.StoredCosts;
 import dev.quoin.ctl.command.cost.Times;
+import dev.quoin.ctl.run.Run;
 import dev.quoin.protocol.cost.CostListRequest;
 import dev.quoin.protocol.cost.CostListRequest.Grouping;
 import dev.quoin.protocol.cost.CostMinute;
@@ -65,7 +67,8 @@ final class TopCosts {
         if (onlyWrites) {
             by = "prefix";
         }
-        if (by.isEmpty() && List.of("at", "window", "sort", "limit").stream().noneMatch(flags::isGiven)) {
+        if (by.isEmpty()
+                && List.of("at", "window", "sort", "limit", "data-dir").stream().noneMatch(flags::isGiven)) {
             return null;
         }
         Grouping grouping = switch (by) {
@@ -133,10 +136,25 @@ final class TopCosts {
 
     /** Returns the costs of a window that ends with the minute of a time. */
     Report at(Instant time, Duration window) {
-        long last = Math.floorDiv(time.toEpochMilli(), MINUTE_MILLIS) * MINUTE_MILLIS;
+        return window(options, read(0), time.toEpochMilli(), window);
+    }
+
+    /** Returns the saved costs of a window that ends with the minute of a time, or else with the newest minute. */
+    static Report stored(Run run, CostRanking.Options options, @Nullable Instant time, Duration window) {
+        List<MemberCosts> members = StoredCosts.read(run, options.requested());
+        long newest = members.stream()
+                .filter(member -> !member.minutes().isEmpty())
+                .mapToLong(member -> MemberCosts.clockMinute(member.minutes().getLast()))
+                .max()
+                .orElseThrow();
+        return window(options, members, time == null ? newest : time.toEpochMilli(), window);
+    }
+
+    private static Report window(CostRanking.Options options, List<MemberCosts> members, long millis, Duration window) {
+        long last = Math.floorDiv(millis, MINUTE_MILLIS) * MINUTE_MILLIS;
         List<MemberCosts> costs = new ArrayList<>();
         CostRanking ranking = new CostRanking(options);
-        for (MemberCosts member : read(0)) {
+        for (MemberCosts member : members) {
             List<CostMinute> minutes = member.minutes().stream()
                     .filter(minute -> MemberCosts.clockMinute(minute) <= last
                             && MemberCosts.clockMinute(minute) > last - window.toMillis())
@@ -156,8 +174,9 @@ final class TopCosts {
 
     private static MemberCosts withoutData(MemberCosts member) {
         String first = Times.minute(member.minutes().getFirst().getStartMillis());
+        String last = Times.minute(member.minutes().getLast().getStartMillis());
         return new MemberCosts(
-                member.id(), member.name(), List.of(), "it has costs only from " + first + " UTC to now");
+                member.id(), member.name(), List.of(), "it has costs only from " + first + " UTC to " + last + " UTC");
     }
 
     private List<MemberCosts> read(long maxAgeMillis) {

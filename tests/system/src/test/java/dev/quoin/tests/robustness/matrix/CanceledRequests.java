@@ -105,6 +105,7 @@ final class CanceledRequests {
                     HEALTH_WATCH,
                     RECORDER_RECORD,
                     COSTS_LIST,
+                    CHECKS_LIST,
                     WATCHERS_LIST,
                     QUOTAS_LIST -> List.of("");
         };

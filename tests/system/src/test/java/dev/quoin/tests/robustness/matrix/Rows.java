@@ -59,6 +59,7 @@ final class Rows {
             EtcdMethods.ELECTION_RESIGN,
             EtcdMethods.LOCK_UNLOCK,
             EtcdMethods.COSTS_LIST,
+            EtcdMethods.CHECKS_LIST,
             EtcdMethods.HEALTH_CHECK,
             EtcdMethods.HEALTH_LIST,
             EtcdMethods.HEALTH_WATCH,

@@ -1,0 +1,185 @@
+package dev.quoin.node.check;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.quoin.core.store.KeyRange;
+import dev.quoin.core.store.KeyScan;
+import dev.quoin.core.store.KvRecord;
+import dev.quoin.core.store.StoreView;
+import dev.quoin.core.watch.WatchSurvey;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Reports a long queue for a lock or an election whose holder does not change.
+ *
+ * <p>In etcd's recipe, each contender puts a key with its lease into one directory, and the oldest key holds the lock.
+ * Every other contender then watches the key that precedes its own, so that watch starts at or after the creation of
+ * the next key, and the youngest key is not watched. The waiters may be spread over all members, so a few such watches
+ * on this member identify a queue, and the stored keys give its length.
+ *
+ * <p>Clients that register themselves and watch their own keys can look alike. Their keys have values, and they also
+ * watch for puts, so a watch counts only if it ignores puts or its key is empty.
+ */
+final class LockQueueCheck implements Check {
+    private static final int MIN_WAITERS = 10;
+    private static final int MIN_LOCAL_WAITERS = 2;
+    private static final Duration MIN_AGE = Duration.ofSeconds(20);
+
+    // These limits bound the work of one run.
+    private static final int MAX_KEY_BYTES = 4096;
+    private static final int MAX_LOOKUPS = 256;
+    private static final int PROBES_PER_DIRECTORY = 4;
+    private static final int MAX_SCANNED_KEYS = 20_000;
+    private static final int MAX_SCANNED_BYTES = 4 << 20;
+
+    private final MemberFacts facts;
+    private final Streaks<Contender> streaks;
+    private int scannedKeys;
+    private int scannedBytes;
+
+    /** A key with a lease. The key has one character for each byte. */
+    private record Contender(String key, long lease, long createRevision, boolean isEmpty) {}
+
+    private record Queue(String directory, int waiters) {}
+
+    LockQueueCheck(MemberFacts facts) {
+        this.facts = facts;
+        this.streaks = new Streaks<>(facts.clock());
+    }
+
+    @Override
+    public List<Problem> run() {
+        Map<String, List<WatchSurvey.KeyWatch>> directories = new TreeMap<>();
+        for (WatchSurvey.KeyWatch watch : facts.watches().last().keyWatches()) {
+            if (watch.range().from().length <= MAX_KEY_BYTES) {
+                String key = text(watch.range().from());
+                directories
+                        .computeIfAbsent(key.substring(0, key.lastIndexOf('/') + 1), _ -> new ArrayList<>())
+                        .add(watch);
+            }
+        }
+        directories.remove("");
+        directories.values().removeIf(watches -> watches.size() < MIN_LOCAL_WAITERS);
+        Map<Contender, Queue> queues = directories.isEmpty() ? Map.of() : queues(directories);
+        List<Problem> problems = new ArrayList<>();
+        streaks.update(queues.keySet()).forEach((holder, age) -> {
+            if (age.compareTo(MIN_AGE) >= 0) {
+                problems.add(problem(holder, Objects.requireNonNull(queues.get(holder)), age));
+            }
+        });
+        return problems;
+    }
+
+    /** Returns the long queues by their holders. The directories with the most watches are examined first. */
+    private Map<Contender, Queue> queues(Map<String, List<WatchSurvey.KeyWatch>> directories) {
+        Map<Contender, Queue> queues = new LinkedHashMap<>();
+        scannedKeys = 0;
+        scannedBytes = 0;
+        try (StoreView view = facts.store().openView()) {
+            directories.entrySet().stream()
+                    .sorted(Comparator.comparingInt(
+                            directory -> -directory.getValue().size()))
+                    .limit(MAX_LOOKUPS / PROBES_PER_DIRECTORY)
+                    .filter(directory -> mayWait(view, directory.getValue()))
+                    .forEachOrdered(directory -> {
+                        List<Contender> keys = contenders(view, directory.getKey());
+                        if (keys.size() > MIN_WAITERS && isQueue(keys, directory.getValue())) {
+                            queues.put(keys.getFirst(), new Queue(directory.getKey(), keys.size() - 1));
+                        }
+                    });
+        }
+        return queues;
+    }
+
+    /** Samples the watches, so that the directories of other programs are not scanned. */
+    private static boolean mayWait(StoreView view, List<WatchSurvey.KeyWatch> watches) {
+        return watches.stream().limit(PROBES_PER_DIRECTORY).anyMatch(watch -> {
+            ByteBuffer stored = view.head(watch.range().from());
+            return stored != null && mayWaitFor(watch, contender(new KvRecord().read(stored)));
+        });
+    }
+
+    private static boolean mayWaitFor(WatchSurvey.KeyWatch watch, Contender watched) {
+        return watched.lease != 0 && (watch.onlyDeletions() || watched.isEmpty);
+    }
+
+    /** Returns the keys with leases, oldest first, or none if the scan exceeds its limits and may miss the holder. */
+    private List<Contender> contenders(StoreView view, String directory) {
+        List<Contender> keys = new ArrayList<>();
+        KvRecord record = new KvRecord();
+        try (KeyScan scan =
+                view.outlines(KeyRange.ofPrefix(directory.getBytes(ISO_8859_1)), view.revision(), false, true)) {
+            while (scan.next()) {
+                if (++scannedKeys > MAX_SCANNED_KEYS || scannedBytes > MAX_SCANNED_BYTES) {
+                    return List.of();
+                }
+                scannedBytes += scan.record().remaining();
+                if (record.read(scan.record()).lease() != 0) {
+                    keys.add(contender(record));
+                }
+            }
+        }
+        keys.sort(Comparator.comparingLong(Contender::createRevision));
+        return keys;
+    }
+
+    private static Contender contender(KvRecord record) {
+        boolean isEmpty = record.bytesWithValue() == record.bytesWithoutValue();
+        return new Contender(text(record.key()), record.lease(), record.createRevision(), isEmpty);
+    }
+
+    private static boolean isQueue(List<Contender> keys, List<WatchSurvey.KeyWatch> watches) {
+        Map<String, Integer> places = new HashMap<>();
+        keys.forEach(key -> places.put(key.key, places.size()));
+        Set<Integer> awaited = new HashSet<>();
+        int others = 0;
+        for (WatchSurvey.KeyWatch watch : watches) {
+            Integer place = places.get(text(watch.range().from()));
+            if (place == null) {
+                continue;
+            }
+            if (place == keys.size() - 1) {
+                return false;
+            }
+            if (mayWaitFor(watch, keys.get(place)) && watch.startRevision() >= keys.get(place + 1).createRevision) {
+                awaited.add(place);
+            } else {
+                others++;
+            }
+        }
+        return awaited.size() >= MIN_LOCAL_WAITERS && awaited.size() > others;
+    }
+
+    private Problem problem(Contender holder, Queue queue, Duration age) {
+        String directory = CheckText.key(queue.directory.getBytes(ISO_8859_1));
+        String lease = Long.toHexString(holder.lease);
+        return Problem.warning(
+                directory,
+                queue.waiters + " clients wait for the lock or election " + directory + ", and its holder does not"
+                        + " release it.",
+                "The holder has the key " + CheckText.key(holder.key.getBytes(ISO_8859_1)) + " with lease " + lease
+                        + ", and has kept them waiting for at least " + CheckText.duration(age) + "."
+                        + facts.costs()
+                                .leaseOwner(holder.lease)
+                                .map(owner ->
+                                        " The lease belongs to " + CheckText.client(owner.user(), owner.client()) + ".")
+                                .orElse(""),
+                "Check whether the holder hangs. If so, stop that program: the next client gets the lock when the lease"
+                        + " expires. Do not revoke the lease while the holder may still be working.");
+    }
+
+    private static String text(byte[] key) {
+        return new String(key, ISO_8859_1);
+    }
+}
