@@ -77,12 +77,13 @@ public final class CostReader implements AutoCloseable {
     }
 
     /**
-     * Returns the table of each member.
+     * Returns the table of each member, with the times of the median clock.
      *
      * @throws ExitException if the members deny the permission
      */
     public List<MemberCosts> read(List<Member> members, CostListRequest request) {
-        List<MemberCosts> costs = ofEach(members, member -> read(member, request));
+        List<MemberCosts> costs = ClockAlignment.align(ofEach(
+                members, member -> new ClockAlignment.Received(read(member, request), System.currentTimeMillis())));
         if (costs.stream().noneMatch(member -> member.failure().isEmpty())
                 && costs.stream().anyMatch(member -> member.failure().equals(NEEDS_ROOT))) {
             throw ExitException.of(ExitCode.ERROR, EtcdError.PERMISSION_DENIED.text() + ": " + NEEDS_ROOT);

@@ -10,6 +10,7 @@ import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.run.Run;
 import dev.quoin.ctl.text.Bytes;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Formats names and numbers as Unicode text. Clients choose names and keys, so none may reach a terminal unescaped. */
 public final class Display {
@@ -37,6 +38,14 @@ public final class Display {
     public static String text(ByteString key) {
         String quoted = GoQuote.quote(Bytes.raw(key));
         return Raw.text(quoted.substring(1, quoted.length() - 1));
+    }
+
+    /** Escapes only the unprintable characters, so that a command in a member's text stays intact. */
+    public static String sentence(String text) {
+        return text.codePoints()
+                .mapToObj(
+                        each -> each >= ' ' && each <= '~' ? Character.toString(each) : text(Character.toString(each)))
+                .collect(Collectors.joining());
     }
 
     /** Returns JSON without unprintable characters. */

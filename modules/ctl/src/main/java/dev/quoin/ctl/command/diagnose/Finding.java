@@ -1,46 +1,67 @@
 package dev.quoin.ctl.command.diagnose;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
- * One cause of trouble.
+ * One episode of one problem.
  *
- * @param kind a stable name for scripts
- * @param subject the user, client, prefix or member that it concerns, by those words
- * @param minutes the starts of the minutes in which it occurred, ascending; not empty
- * @param peakMillis the start of the minute from which the evidence is taken
- * @param isSteady true if it has lasted for nearly all the retained time, and so may be normal
+ * @param fromMillis the start of its first minute
+ * @param toMillis the end of its last minute
  * @param next the next step, usually a command
+ * @see Symptom
  */
 record Finding(
         String kind,
         Map<String, String> subject,
-        List<Long> minutes,
-        long peakMillis,
-        boolean isSteady,
+        long fromMillis,
+        long toMillis,
+        boolean isOngoing,
         String summary,
         String evidence,
         String next) {
-
-    /** Consecutive minutes. {@code toMillis} is the end of the last one. */
-    record Period(long fromMillis, long toMillis) {}
-
-    List<Period> periods() {
-        List<Period> periods = new ArrayList<>();
-        for (long minute : minutes) {
-            boolean continues = !periods.isEmpty() && periods.getLast().toMillis == minute;
-            long from = continues ? periods.removeLast().fromMillis : minute;
-            periods.add(new Period(from, minute + Slice.MINUTE_MILLIS));
+    /** Merges the symptoms of consecutive minutes that have the same kind and subject. */
+    static List<Finding> episodes(List<Symptom> symptoms, Predicate<Symptom> isPresent) {
+        Map<List<?>, List<Symptom>> open = new HashMap<>();
+        List<List<Symptom>> episodes = new ArrayList<>();
+        for (Symptom symptom : symptoms.stream()
+                .sorted(Comparator.comparingLong(Symptom::minute))
+                .toList()) {
+            List<?> key = List.of(symptom.kind(), symptom.subject());
+            List<Symptom> episode = open.get(key);
+            if (episode == null || symptom.minute() > episode.getLast().minute() + Slice.MINUTE_MILLIS) {
+                episode = new ArrayList<>();
+                episodes.add(episode);
+                open.put(key, episode);
+            }
+            episode.add(symptom);
         }
-        return periods;
+        return episodes.stream()
+                .map(episode -> of(episode, episode.stream().anyMatch(isPresent)))
+                .toList();
+    }
+
+    private static Finding of(List<Symptom> episode, boolean isOngoing) {
+        Symptom worst = episode.stream()
+                .max(Comparator.comparingDouble(Symptom::weight))
+                .orElseThrow();
+        return new Finding(
+                worst.kind(),
+                worst.subject(),
+                episode.getFirst().minute(),
+                episode.getLast().minute() + Slice.MINUTE_MILLIS,
+                isOngoing,
+                worst.summary(),
+                worst.evidence(),
+                worst.next().step(isOngoing));
     }
 
     /** Returns true if it occurred within a distance of a time. */
     boolean isNear(long millis, long distanceMillis) {
-        return minutes.stream()
-                .anyMatch(minute ->
-                        minute - distanceMillis <= millis && millis < minute + Slice.MINUTE_MILLIS + distanceMillis);
+        return fromMillis - distanceMillis <= millis && millis < toMillis + distanceMillis;
     }
 }

@@ -1,33 +1,44 @@
 package dev.quoin.ctl.command.diagnose;
 
-import dev.quoin.protocol.cost.CostMinute;
-import dev.quoin.protocol.cost.CostRow;
+import dev.quoin.ctl.command.cost.Times;
+import dev.quoin.protocol.cost.MemberVitals;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * One minute of the whole cluster.
  *
- * @param members the minute of each member that has it, by member name
+ * @param minutes not empty; those of one member are in their order
  */
-record Slice(long startMillis, Map<String, CostMinute> members) {
+record Slice(long startMillis, List<Minute> minutes) {
     static final long MINUTE_MILLIS = 60_000;
 
-    /** Keeps the first seconds of the current minute from looking like a flood. */
-    private static final double MIN_SECONDS = 10;
-
-    List<CostRow> rows() {
-        return members.values().stream()
-                .flatMap(minute -> minute.getRowsList().stream())
-                .toList();
+    Rows rows() {
+        return new Rows(
+                minutes.stream()
+                        .flatMap(minute -> minute.costs().getRowsList().stream())
+                        .toList(),
+                minutes.stream().mapToDouble(Minute::seconds).max().orElseThrow());
     }
 
-    /** Returns the divisor for rates. */
-    double seconds() {
-        return members.values().stream().mapToDouble(Slice::seconds).max().orElse(MIN_SECONDS);
+    /** Returns the last minute of each member, by name. */
+    Map<String, Minute> byMember() {
+        Map<String, Minute> last = new TreeMap<>();
+        minutes.forEach(minute -> last.put(minute.member(), minute));
+        return last;
     }
 
-    static double seconds(CostMinute minute) {
-        return Math.max(MIN_SECONDS, minute.getDurationMillis() / 1e3);
+    /** Returns the vitals of the member that has applied the most. */
+    MemberVitals newest() {
+        return minutes.stream()
+                .map(Minute::vitals)
+                .max(Comparator.comparingLong(MemberVitals::getRevision))
+                .orElseThrow();
+    }
+
+    String time() {
+        return Times.minute(startMillis);
     }
 }

@@ -36,7 +36,7 @@ final class SupportFile {
     static void write(
             Run run,
             Path file,
-            Diagnosis diagnosis,
+            Report report,
             List<Member> members,
             List<Optional<StatusResponse>> statuses,
             List<MemberCosts> costs)
@@ -44,8 +44,8 @@ final class SupportFile {
         List<Map<String, Object>> pages = CostReader.ofEach(members, member -> pages(run, member));
         try (Writer out = Channels.newWriter(
                 PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), UTF_8)) {
-            out.write("{\"report\":" + Display.json(diagnosis.lines()) + ",\n\"diagnosis\":"
-                    + Display.json(diagnosis.fields()));
+            out.write("{\"report\":" + Display.json(report.lines()) + ",\n\"diagnosis\":"
+                    + Display.json(report.fields()));
             out.write(",\n\"members\":[");
             for (int i = 0; i < members.size(); i++) {
                 Map<String, Object> member = new LinkedHashMap<>(fields(members.get(i)));

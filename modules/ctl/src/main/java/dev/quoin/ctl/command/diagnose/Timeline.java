@@ -2,49 +2,69 @@ package dev.quoin.ctl.command.diagnose;
 
 import dev.quoin.ctl.command.cost.MemberCosts;
 import dev.quoin.protocol.cost.CostMinute;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The retained minutes of all members.
  *
  * @param slices oldest first
  * @param names the name of each member, by ID
+ * @param nowMillis the current time, by the clock of the slices
  */
-record Timeline(List<Slice> slices, Map<Long, String> names) {
+record Timeline(List<Slice> slices, Map<Long, String> names, long nowMillis) {
     /** Until the current minute is this old, it says too little, and the one before also counts as now. */
-    private static final double SETTLED_SECONDS = 30;
+    private static final long SETTLED_MILLIS = 30_000;
 
-    static Timeline of(List<MemberCosts> members) {
+    /**
+     * Merges the members' minutes.
+     *
+     * @param readMillis the time at which stored minutes were read, or null if each member's last minute is current
+     */
+    static Timeline of(List<MemberCosts> members, @Nullable Long readMillis) {
         Map<Long, Slice> slices = new TreeMap<>();
         Map<Long, String> names = new HashMap<>();
+        long end = 0;
         for (MemberCosts member : members) {
             names.put(member.id(), member.name());
             for (CostMinute minute : member.minutes()) {
-                slices.computeIfAbsent(MemberCosts.clockMinute(minute), start -> new Slice(start, new TreeMap<>()))
-                        .members()
-                        .put(member.name(), minute);
+                end = Math.max(end, minute.getStartMillis() + minute.getDurationMillis());
+                // The minutes of a member whose clock is wrong straddle those of the others.
+                long middle = minute.getStartMillis() + minute.getDurationMillis() / 2;
+                slices.computeIfAbsent(
+                                middle - Math.floorMod(middle, Slice.MINUTE_MILLIS),
+                                start -> new Slice(start, new ArrayList<>()))
+                        .minutes()
+                        .add(new Minute(member.name(), minute));
             }
         }
-        return new Timeline(List.copyOf(slices.values()), names);
+        return new Timeline(List.copyOf(slices.values()), names, readMillis == null ? end : readMillis);
     }
 
     String name(long memberId) {
         return names.getOrDefault(memberId, Long.toHexString(memberId));
     }
 
-    /** Returns the start of the first minute that counts as the present. There must be a slice. */
-    long presentMillis() {
-        Slice last = slices.getLast();
-        return last.startMillis() - (last.seconds() < SETTLED_SECONDS ? Slice.MINUTE_MILLIS : 0);
+    /** Returns true if a minute counts as the present. */
+    boolean isPresent(long startMillis) {
+        return startMillis + Slice.MINUTE_MILLIS + SETTLED_MILLIS > nowMillis;
     }
 
-    static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
+    /** Returns the slice that is {@code minutes} after another, or before it if that is negative. */
+    Optional<Slice> offset(Slice slice, int minutes) {
+        long start = slice.startMillis() + minutes * Slice.MINUTE_MILLIS;
+        return slices.stream().filter(other -> other.startMillis() == start).findAny();
+    }
+
+    /** Returns the lower median, or 0 without values. */
+    static double median(DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
         return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];
     }
 }

@@ -1,279 +1,246 @@
 package dev.quoin.ctl.command.diagnose;
 
+import static dev.quoin.ctl.command.diagnose.Hour.delays;
+import static dev.quoin.ctl.command.diagnose.Hour.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import dev.quoin.ctl.command.cost.MemberCosts;
-import dev.quoin.protocol.cost.CostMinute;
+import dev.quoin.protocol.check.CheckResult;
 import dev.quoin.protocol.cost.CostRow;
-import dev.quoin.protocol.cost.DelaySummary;
 import dev.quoin.protocol.cost.MemberVitals;
-import dev.quoin.protocol.cost.PeerRoundTrips;
+import dev.quoin.protocol.error.EtcdError;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plants causes in an hour of three members with 20 innocent clients. */
 class DiagnosisTest {
-    private static final Instant START = Instant.parse("2027-01-08T12:00:00Z");
-    private static final int MINUTES = 60;
-    private static final DelaySummary FAST = delays(600, 1, 0);
+    private final Hour hour = new Hour();
 
-    private final List<List<CostMinute.Builder>> members = new ArrayList<>();
+    private static CostRow.Builder lists(String user, String prefix) {
+        return row(user, "Range", prefix, 1500).setExaminedKeys(1500 * 5000).setResponseBytes(1500 * 1_000_000L);
+    }
 
-    DiagnosisTest() {
-        for (int member = 0; member < 3; member++) {
-            members.add(new ArrayList<>());
-            for (int number = 0; number < MINUTES; number++) {
-                members.get(member).add(quietMinute(member, number));
-            }
+    private static CostRow.Builder puts(String user, String prefix, long calls) {
+        return row(user, "Put", prefix, calls).setWrittenBytes(calls * 100).setRequestBytes(calls * 100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    void blamesNoLoadThatHarmsNobody(long seed) {
+        Random random = new Random(seed);
+        for (int load = 0; load < 8; load++) {
+            int from = random.nextInt(Hour.MINUTES - 1);
+            long calls = (long) Math.pow(10, random.nextDouble(1, 6));
+            CostRow.Builder row = switch (random.nextInt(4)) {
+                case 0 -> lists("busy" + load, "/busy/");
+                // A client with a deep pipeline waits for its own writes.
+                case 1 ->
+                    puts("busy" + load, "/busy/", 60_000 + calls)
+                            .setSlowCalls(calls)
+                            .setSlowSeconds(-1);
+                case 2 ->
+                    row("busy" + load, "Watch", "/busy/", 0).setWatches(calls).setLeases(calls);
+                default -> row("busy" + load, "DeleteRange", "/busy/", calls).setDeletedKeys(calls);
+            };
+            hour.plant(
+                    random.nextInt(3), from, random.nextInt(from + 1, Hour.MINUTES + 1), minute -> minute.addRows(row));
         }
-    }
 
-    private static CostMinute.Builder quietMinute(int member, int number) {
-        CostMinute.Builder minute = CostMinute.newBuilder()
-                .setNumber(number)
-                .setStartMillis(START.toEpochMilli() + number * 60_000L)
-                .setDurationMillis(60_000);
-        MemberVitals.Builder vitals = minute.getVitalsBuilder()
-                .setSyncs(FAST)
-                .setPauses(delays(300, 0, 0))
-                .setKeys(10_000);
-        for (int peer = 1; peer < 3; peer++) {
-            vitals.addPeersBuilder().setPeerId((member + peer) % 3).setRoundTrips(delays(60, 1, 0));
-        }
-        for (int client = member; client < 20; client += 3) {
-            String user = "app" + client;
-            minute.addRows(row(user, "Put", "/apps/" + client + "/", 300).setWrittenBytes(300_000));
-            minute.addRows(
-                    row(user, "DeleteRange", "/apps/" + client + "/", 200).setDeletedKeys(200));
-            minute.addRows(row(user, "Range", "/apps/" + client + "/", 60).setExaminedKeys(6000));
-            minute.addRows(row(user, "Watch", "/apps/" + client + "/", 0).setWatches(10));
-        }
-        return minute;
-    }
-
-    private static CostRow.Builder row(String user, String method, String prefix, long calls) {
-        return CostRow.newBuilder()
-                .setUser(user)
-                .setClient("10.0.0.1")
-                .setMethod(method)
-                .setPrefix(ByteString.copyFromUtf8(prefix))
-                .setCalls(calls)
-                .setTimeNanos(calls * 1_000_000);
-    }
-
-    private static DelaySummary delays(long count, long medianMillis, long slowCount) {
-        long slowMicros = Math.max(80, medianMillis) * 1000;
-        return DelaySummary.newBuilder()
-                .setCount(count)
-                .setMedianMicros(medianMillis * 1000)
-                .setMaxMicros(slowCount == 0 ? 5000 : slowMicros)
-                .setSlowCount(slowCount)
-                .setSlowMicros(slowCount * slowMicros)
-                .build();
-    }
-
-    private void plant(int member, int from, int to, Consumer<CostMinute.Builder> change) {
-        members.get(member).subList(from, to).forEach(change);
-    }
-
-    private void slowLink(int member, int peer, int from, int to, DelaySummary trips) {
-        plant(member, from, to, minute -> {
-            for (PeerRoundTrips.Builder each : minute.getVitalsBuilder().getPeersBuilderList()) {
-                if (each.getPeerId() == peer) {
-                    each.setRoundTrips(trips);
-                }
-            }
-        });
-    }
-
-    private Diagnosis diagnose(@Nullable Instant at) {
-        List<MemberCosts> costs = IntStream.range(0, 3)
-                .mapToObj(id -> new MemberCosts(
-                        id,
-                        "m" + id,
-                        members.get(id).stream().map(CostMinute.Builder::build).toList(),
-                        ""))
-                .toList();
-        return new Diagnosis(costs, Map.of(), at);
-    }
-
-    /** Returns the kind and the subject of each finding. */
-    private static List<String> causes(Diagnosis diagnosis) {
-        return ((List<?>) diagnosis.fields().get("findings"))
-                .stream()
-                        .map(finding -> (Map<?, ?>) finding)
-                        .map(finding -> String.join(
-                                " ",
-                                List.of("kind", "user", "prefix", "member").stream()
-                                        .filter(finding::containsKey)
-                                        .map(name -> finding.get(name).toString())
-                                        .toList()))
-                        .toList();
+        assertThat(hour.causes()).isEmpty();
+        assertThat(hour.text(null))
+                .contains("Nothing suffered", "The heaviest clients")
+                .doesNotContain("quoinctl");
     }
 
     @Test
-    void blamesNeitherInnocentClientsNorAStartingMember() {
-        slowLink(0, 1, 0, 2, delays(32, 5, 11));
+    void blamesTheLoadThatRoseAndNotTheLargestSteadyOne() {
+        hour.add(0, 60, puts("steady", "/steady/", 600_000))
+                .add(20, 23, lists("reports", "/catalog/items/"))
+                .slowDown(20, 23);
 
-        assertThat(causes(diagnose(null))).isEmpty();
-        assertThat(diagnose(null).lines()).anyMatch(line -> line.contains("cannot tell"));
+        assertThat(hour.causes()).containsExactly("list-flood reports /catalog/items/");
+        assertThat(hour.text(null)).contains("EARLIER", "12:20 to 12:23 (ended 36 minutes ago)", "instead of 1 ms");
+        assertThat(hour.text(Instant.ofEpochMilli(Hour.START + 40 * 60_000))).contains("Nothing suffered");
     }
 
     @Test
-    void evidenceLeavesOutTheClientsCallsUnderOtherPrefixes() {
-        plant(0, 5, 6, minute -> {
-            minute.addRows(row("loader", "Txn", "/bulk/", 24).setWrittenBytes(2_400_000));
-            minute.addRows(row("loader", "Txn", "/small/", 108).setWrittenBytes(2000));
-        });
+    void ignoresOneBurstOfSlowCalls() {
+        hour.slowDown(20, 21)
+                .plantAll(20, 21, minute -> minute.getRowsBuilderList().forEach(row -> row.setSlowSeconds(0b11)));
 
-        assertThat(diagnose(null).lines()).anyMatch(line -> line.contains("0.4 Txn calls/s of 100 kB each"));
+        assertThat(hour.causes()).isEmpty();
     }
 
     @Test
-    void namesEachCauseAndNothingElse() {
-        plant(
-                0,
-                5,
-                8,
-                minute -> minute.addRows(row("lister", "Range", "/big/", 600).setExaminedKeys(3_000_000)));
-        plant(
-                1,
-                7,
-                9,
-                minute -> minute.addRows(row("writer", "Txn", "/jobs/", 30_000).setWrittenBytes(6_000_000)));
-        plant(
-                2,
-                10,
-                60,
-                minute -> minute.addRows(row("watcher", "Watch", "/cfg/", 0).setWatches(1500)));
-        plant(
-                2,
-                12,
-                20,
-                minute -> minute.addRows(row("leaser", "LeaseGrant", "", 100).setLeases(1600)));
-        plant(
-                0,
-                14,
-                16,
-                minute -> minute.addRows(row("filler", "Put", "/blobs/", 50).setWrittenBytes(20_000_000)));
-        plant(
-                1,
-                18,
-                19,
-                minute -> minute.addRows(row("app1", "DeleteRange", "/prod/", 1)
-                        .setDeletedKeys(900)
-                        .setDeleteRevision(77)));
-        plant(0, 22, 25, minute -> minute.getVitalsBuilder().setSyncs(delays(500, 60, 500)));
-        slowLink(0, 2, 26, 29, delays(60, 100, 60));
-        slowLink(1, 2, 26, 29, delays(60, 100, 60));
-        plant(1, 30, 33, minute -> minute.getVitalsBuilder().setThrottledMillis(30_000));
+    void reportsEachEpisodeWithItsOwnPrefix() {
+        hour.add(10, 13, puts("batch", "/old/data/", 900_000))
+                .slowDown(10, 13)
+                .add(57, 60, puts("batch", "/new/data/", 300_000))
+                .slowDown(57, 60);
 
-        assertThat(causes(diagnose(null)))
+        assertThat(hour.causes()).containsExactly("write-flood batch /old/data/", "write-flood batch /new/data/");
+        assertThat(hour.findings()).extracting(Finding::isOngoing).containsExactly(false, true);
+    }
+
+    @Test
+    void namesTheMethodOfAFloodByManyClients() {
+        for (int i = 0; i < 30; i++) {
+            hour.add(20, 22, lists("node" + i, "/catalog/items/").setClient("10.0.1." + i));
+        }
+
+        assertThat(hour.slowDown(20, 22).causes()).containsExactly("list-flood /catalog/items/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Snapshot", "Compact", "HashKV", "Defragment"})
+    void namesFewCallsThatTakeMuchTime(String method) {
+        hour.add(20, 22, row("cron", method, "", 12).setTimeNanos(50_000_000_000L));
+        hour.add(30, 31, row("backup", method, "", 1).setTimeNanos(50_000_000_000L));
+
+        assertThat(hour.causes()).containsExactly("call-flood cron");
+    }
+
+    @Test
+    void slowsLoginsOnlyByAddress() {
+        hour.add(57, 60, row("script", "Authenticate", "", 30_000).setClient("10.0.0.9"));
+
+        assertThat(hour.findings())
+                .extracting(Finding::next)
+                .containsExactly("quoinctl quota set --client=10.0.0.9 --writes-per-second=25 --for=15m");
+    }
+
+    @Test
+    void namesFailingCallsWithTheirError() {
+        hour.add(
+                        57,
+                        60,
+                        row("web", "Put", "/secret/", 60)
+                                .setErrors(60)
+                                .setMainError(EtcdError.PERMISSION_DENIED.text()))
+                .add(
+                        0,
+                        60,
+                        row("app1", "LeaseRevoke", "", 60).setErrors(30).setMainError(EtcdError.LEASE_NOT_FOUND.text()))
+                .add(
+                        0,
+                        60,
+                        row("app2", "Range", "/a/", 600).setErrors(20).setMainError("etcdserver: invalid auth token"));
+
+        assertThat(hour.findings())
+                .extracting(Finding::summary)
                 .containsExactly(
-                        "list-flood lister /big/",
-                        "write-flood writer /jobs/",
-                        "many-watches watcher /cfg/",
-                        "many-leases leaser",
-                        "growing-prefix filler /blobs/",
-                        "mass-deletion app1 /prod/",
-                        "slow-disk m0",
-                        "slow-link m2",
-                        "cpu-throttling m1");
-        assertThat(String.join("\n", diagnose(null).lines()))
-                .contains(
-                        "12:05 to 12:08 (ended 51 minutes ago)",
-                        "quoinctl quota set --client-user=watcher --watches=200")
-                .contains("quoinctl revert /prod/ --to-revision=76 --only-deleted");
-        assertThat(causes(diagnose(START.plusSeconds(36 * 60))))
-                .containsExactly("many-watches watcher /cfg/", "cpu-throttling m1");
+                        "Put calls under /secret/ by user web at 10.0.0.1 fail with \"etcdserver: permission denied\".");
     }
 
     @Test
-    void blamesAPausedProcessAndNotItsDiskOrLinks() {
-        plant(
-                1,
-                10,
-                12,
-                minute -> minute.getVitalsBuilder()
-                        .setPauses(delays(250, 30, 150))
-                        .setSyncs(delays(600, 1, 200)));
-        slowLink(0, 1, 10, 12, delays(60, 40, 40));
-        slowLink(1, 2, 10, 12, delays(60, 40, 40));
+    void takesTheWaitsOfALimitedClientForNoSlowdown() {
+        hour.add(
+                57, 60, puts("batch", "/b/", 300).setTimeNanos(300_000_000_000L).setLimitedCalls(300));
 
-        assertThat(causes(diagnose(null))).containsExactly("process-pauses m1");
+        assertThat(hour.causes()).containsExactly("client-limit batch");
     }
 
     @Test
-    void tellsASpikeFromTheSteadyLoadOfKubernetes() {
-        plant(
-                0,
-                0,
-                MINUTES,
-                minute -> minute.addRows(
-                        row("kube", "Txn", "/registry/leases/nodes/", 6000).setWrittenBytes(1)));
-        plant(
-                0,
-                20,
-                22,
-                minute -> minute.addRows(
-                        row("kube", "Txn", "/registry/events/ci/", 60_000).setWrittenBytes(1)));
-
-        assertThat(String.join("\n", diagnose(null).lines()))
-                .containsSubsequence(
-                        "EARLIER", "under /registry/events/ci/", "STEADY", "under /registry/leases/nodes/");
-    }
-
-    @Test
-    void findsAFloodThatAUserSpreadsOverManyAddresses() {
-        for (int host = 0; host < 100; host++) {
-            String address = "10.1.0." + host;
-            plant(
-                    0,
-                    3,
-                    5,
-                    minute -> minute.addRows(row("fleet", "Put", "/fleet/", 600).setClient(address)));
+    void reportsALeakOnlyWhileItGrows() {
+        for (int minute = 0; minute < Hour.MINUTES; minute++) {
+            hour.add(minute, minute + 1, row("leaky", "Watch", "/a/", 0).setWatches(Math.max(0, minute - 55) * 90))
+                    .add(
+                            minute,
+                            minute + 1,
+                            row("fleet", "Watch", "/b/", 0).setWatches(Math.clamp(minute - 9, 0, 5) * 900))
+                    .add(minute, minute + 1, row("new", "LeaseGrant", "", 0).setLeases(Math.max(0, minute - 57) * 900));
         }
 
-        assertThat(causes(diagnose(null))).containsExactly("write-flood fleet /fleet/");
+        assertThat(hour.causes()).containsExactly("many-watches leaky /a/");
+        assertThat(hour.text(null)).doesNotContain("quota set");
     }
 
     @Test
-    void admitsWhatItCannotExplain() {
-        for (int member = 0; member < 3; member++) {
-            plant(
-                    member,
-                    40,
-                    41,
-                    minute -> minute.getRowsBuilderList().forEach(row -> row.setTimeNanos(row.getTimeNanos() * 500)));
-            plant(member, 50, MINUTES, minute -> minute.getVitalsBuilder().setKeys(100));
-        }
+    void namesTheWriterOnlyIfSpaceIsAtRisk() {
+        Consumer<Long> fill = perMinute -> hour.plantAll(
+                50,
+                60,
+                minute -> minute.getVitalsBuilder().setStoreBytes((100 << 20) + (minute.getNumber() - 49) * perMinute));
+        hour.add(50, 60, puts("logs", "/logs/", 600).setWrittenBytes(50 << 20));
 
-        assertThat(causes(diagnose(null))).containsExactly("unexplained-latency", "vanished-keys");
-        assertThat(diagnose(START.minusSeconds(3600)).hasData()).isFalse();
+        fill.accept(50L << 20);
+        assertThat(hour.causes()).isEmpty();
+        fill.accept(600L << 20);
+        assertThat(hour.causes()).containsExactly("growing-prefix logs /logs/");
     }
 
     @Test
-    void escapesNamesInTextAndInCommands() {
-        plant(0, 58, 60, minute -> minute.addRows(row("a\u001b[2J'b", "Put", "/\u0007/", 60_000)));
+    void blamesASlowDiskAndNotItsBusiestVictim() {
+        hour.add(0, 60, puts("steady", "/steady/", 100_000))
+                .plant(1, 20, 23, minute -> minute.getVitalsBuilder().setSyncs(delays(900, 60, 900)))
+                .slowDown(20, 23);
 
-        assertThat(String.join("\n", diagnose(null).lines()))
-                .doesNotContain("\u001b", "\u0007")
-                .contains("under /\\a/", "--client-user=$'a\\033[2J\\047b'");
+        assertThat(hour.causes()).containsExactly("slow-disk m1");
     }
 
     @Test
-    void suggestsNoUserThatAShellWouldCutShort() {
-        plant(0, 58, 60, minute -> minute.addRows(row("app1\0x", "Put", "/x/", 60_000)));
+    void reportsMildTroubleOnlyToExplainSlowCalls() {
+        hour.plant(2, 20, 30, minute -> minute.getVitalsBuilder().setPauses(delays(300, 5, 40)))
+                .plant(1, 40, 42, minute -> minute.getVitalsBuilder().setSyncs(delays(900, 12, 20)))
+                .plantAll(50, 60, minute -> minute.getVitalsBuilder().setTerm(3));
+        assertThat(hour.causes()).isEmpty();
 
-        assertThat(String.join("\n", diagnose(null).lines()))
-                .contains("A flood")
-                .doesNotContain("--client-user");
+        hour.slowDown(22, 24).slowDown(40, 42).slowDown(45, 46);
+        assertThat(hour.causes()).containsExactly("process-pauses m2", "slow-disk m1", "unexplained-latency");
+    }
+
+    @Test
+    void blamesThrottlingAndNotTheDisksAndLinksThatItDelays() {
+        hour.plant(2, 20, 22, minute -> {
+            MemberVitals.Builder vitals = minute.getVitalsBuilder()
+                    .setThrottledMillis(40_000)
+                    .setPauses(delays(300, 40, 200))
+                    .setSyncs(delays(600, 40, 400));
+            vitals.getPeersBuilderList().forEach(peer -> peer.setRoundTrips(delays(60, 60, 50)));
+        });
+
+        assertThat(hour.causes()).containsExactly("cpu-throttling m2");
+    }
+
+    @Test
+    void reportsALinkThatBecameSlowAndNotOneThatIsLong() {
+        hour.plant(
+                        1,
+                        0,
+                        60,
+                        minute -> minute.getVitalsBuilder().getPeersBuilder(0).setRoundTrips(delays(60, 70, 60)))
+                .plant(
+                        0,
+                        20,
+                        22,
+                        minute -> minute.getVitalsBuilder()
+                                .getPeersBuilderList()
+                                .forEach(peer -> peer.setRoundTrips(delays(60, 70, 60))));
+
+        assertThat(hour.causes()).containsExactly("slow-link m0");
+    }
+
+    @Test
+    void reportsALeaderThatKeepsChanging() {
+        hour.plantAll(50, 60, minute -> minute.getVitalsBuilder().setTerm(2 + 3 * (minute.getNumber() - 49)));
+
+        assertThat(hour.causes()).containsExactly("election");
+    }
+
+    @Test
+    void showsACheckAsOngoingOnlyIfItFailsNow() {
+        CheckResult.Builder backup = CheckResult.newBuilder()
+                .setId("BACKUP")
+                .setSeverity(CheckResult.Severity.ERROR)
+                .setSummary("The backup fails\u001b[2J.")
+                .setRemedy("quoinctl get 'a\\b'");
+        hour.plantAll(55, 60, minute -> minute.addChecks(backup));
+        assertThat(hour.findings()).extracting(Finding::isOngoing).containsExactly(false);
+
+        hour.checks.add(backup.build());
+        assertThat(hour.text(null))
+                .contains("NOW", "The backup fails\\x1b[2J. (BACKUP, error)", "12:55 to now", "quoinctl get 'a\\b'");
     }
 }

@@ -1,0 +1,146 @@
+package dev.quoin.ctl.command.diagnose;
+
+import static dev.quoin.ctl.command.cost.Display.number;
+
+import com.google.protobuf.ByteString;
+import dev.quoin.ctl.command.cost.Display;
+import dev.quoin.protocol.cost.CostRow;
+import dev.quoin.protocol.error.EtcdError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds clients whose calls keep failing, or are held back by a limit. */
+final class ErrorRules {
+    private static final int MIN_ERRORS = 15;
+    private static final double FAILED_SHARE = 0.3;
+    private static final double LIMITED_SHARE = 0.5;
+
+    /** A client that is this frequent is named as the cause of reads and watches that find their revision compacted. */
+    private static final int FREQUENT_COMPACTIONS = 3;
+
+    /** Programs use these errors as results, or continue on another member. */
+    private static final Set<String> RESULTS = Stream.of(
+                    EtcdError.AUTH_NOT_ENABLED,
+                    EtcdError.USER_ALREADY_EXIST,
+                    EtcdError.ROLE_ALREADY_EXIST,
+                    EtcdError.LEASE_EXIST,
+                    EtcdError.STOPPED)
+            .map(EtcdError::text)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private ErrorRules() {}
+
+    /**
+     * Returns the failures of a minute.
+     *
+     * @param hasKnownSlowdown true if another finding explains the calls that timed out
+     */
+    static List<Symptom> find(Slice slice, boolean hasKnownSlowdown) {
+        List<Symptom> symptoms = new ArrayList<>();
+        slice.rows().groupBy(Party::owner).values().forEach(rows -> {
+            Rows limited = rows.where(row -> row.getLimitedCalls() > 0);
+            if (limited.sum(CostRow::getLimitedCalls) >= MIN_ERRORS
+                    && (limited.perCall(CostRow::getLimitedCalls) >= LIMITED_SHARE
+                            || limited.sum(CostRow::getErrors) >= MIN_ERRORS)) {
+                symptoms.add(limited(slice, limited));
+            }
+            rows.where(row -> row.getLimitedCalls() == 0
+                            && row.getErrors() >= FAILED_SHARE * Math.max(1, row.getCalls())
+                            && !isResult(row)
+                            && !(hasKnownSlowdown && 2 * row.getSlowCalls() >= row.getErrors()))
+                    .groupBy(CostRow::getMainError)
+                    .forEach((error, failed) -> {
+                        if (failed.sum(CostRow::getErrors) >= MIN_ERRORS) {
+                            symptoms.add(failing(slice, failed, error));
+                        }
+                    });
+        });
+        return symptoms;
+    }
+
+    private static boolean isResult(CostRow row) {
+        String error = row.getMainError();
+        // A health probe reads the key "health", and accepts a denial.
+        boolean isProbe = row.getMethod().equals("Range")
+                && row.getPrefix().isEmpty()
+                && error.equals(EtcdError.PERMISSION_DENIED.text())
+                && row.getRequestBytes() <= 10 * row.getCalls();
+        return isProbe
+                || RESULTS.contains(error)
+                || error.equals("election: no leader")
+                || (row.getMethod().equals("LeaseRevoke") && error.equals(EtcdError.LEASE_NOT_FOUND.text()));
+    }
+
+    private static Symptom limited(Slice slice, Rows rows) {
+        Party party = Party.of(rows, CostRow::getLimitedCalls);
+        return new Symptom(
+                "client-limit",
+                party.subject(ByteString.EMPTY),
+                slice.startMillis(),
+                rows.sum(CostRow::getLimitedCalls),
+                "A client limit holds back " + party.describe() + ".",
+                "At " + slice.time() + ", a rule that an operator has set delayed or refused "
+                        + number(rows.sum(CostRow::getLimitedCalls)) + " of its calls, and "
+                        + number(rows.sum(CostRow::getErrors)) + " failed.",
+                _ -> "quoinctl quota list");
+    }
+
+    private static Symptom failing(Slice slice, Rows rows, String error) {
+        Party party = Party.of(rows, CostRow::getErrors);
+        ByteString prefix = rows.mainPrefix(CostRow::getErrors);
+        String method = rows.main(CostRow::getMethod, CostRow::getErrors);
+        String calls =
+                method.equals(Work.LOGIN) ? "Logins" : method.isEmpty() ? "Calls" : Display.text(method) + " calls";
+        Map<String, String> subject = party.subject(prefix);
+        subject.put("error", error);
+        return new Symptom(
+                "failing-calls",
+                subject,
+                slice.startMillis(),
+                rows.sum(CostRow::getErrors),
+                calls + Rows.under(prefix) + " by " + party.describe() + " fail"
+                        + (error.isEmpty() ? "." : " with \"" + Display.text(error) + "\"."),
+                "At " + slice.time() + ", " + number(rows.sum(CostRow::getErrors)) + " of "
+                        + number(Math.max(rows.sum(CostRow::getErrors), rows.sum(CostRow::getCalls)))
+                        + " failed. A request had " + Rows.bytes(rows.perCall(CostRow::getRequestBytes))
+                        + " on average." + cause(slice, error),
+                _ -> next(slice, error));
+    }
+
+    private static String cause(Slice slice, String error) {
+        if (error.contains(EtcdError.NO_SPACE.text())) {
+            return " The store's quota or a prefix quota causes this error.";
+        }
+        if (error.contains(EtcdError.COMPACTED.text())) {
+            Rows compactions = slice.rows()
+                    .where(row -> row.getMethod().equals(Work.COMPACT))
+                    .heaviest(Party::owner, CostRow::getCalls);
+            return compactions.sum(CostRow::getCalls) < FREQUENT_COMPACTIONS
+                    ? ""
+                    : " In that minute, "
+                            + Party.of(compactions, CostRow::getCalls).describe() + " compacted "
+                            + number(compactions.sum(CostRow::getCalls)) + " times, which leaves little history.";
+        }
+        return "";
+    }
+
+    private static String next(Slice slice, String error) {
+        if (error.contains(EtcdError.PERMISSION_DENIED.text())) {
+            return "Compare the keys that the program uses with the permissions of its roles.";
+        }
+        if (error.contains(EtcdError.AUTH_FAILED.text())) {
+            return "Correct the user name or the password in the program at that address.";
+        }
+        if (error.contains(EtcdError.NO_SPACE.text()) || error.contains(EtcdError.REQUEST_TOO_MANY_REQUESTS.text())) {
+            return "quoinctl quota list";
+        }
+        if (error.contains(EtcdError.COMPACTED.text())) {
+            return "Keep more history at each compaction, or make the program read the current state after this error.";
+        }
+        return Advice.top(slice);
+    }
+}
