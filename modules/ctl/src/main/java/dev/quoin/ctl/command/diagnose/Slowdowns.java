@@ -20,14 +20,14 @@ final class Slowdowns {
     private static final int MIN_CALLS = 10;
 
     /** The share of calls that take 100 ms or more, and the seconds in which they must occur. A single burst waits. */
-    private static final double SLOW_SHARE = 0.05;
+    private static final double SLOW_SHARE = 0.03;
 
     private static final int SLOW_SECONDS = 5;
 
     /** A lower average counts as slow if it is this multiple of the usual one. */
     private static final double FACTOR = 5;
 
-    private static final double MIN_MILLIS = 15;
+    private static final double MIN_MILLIS = 20;
     private static final double SIMILAR_RATE = 0.7;
 
     /**
