@@ -31,6 +31,7 @@ import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import java.nio.ByteBuffer;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +56,7 @@ public final class LoginHandler {
     private final Passwords passwords;
     private final Proposer proposer;
     private final HeapBudget requests;
-    private final CallQueue checks;
+    private final LoginQueue checks;
     /** A separate queue, so that a login does not wait behind all others twice. */
     private final CallQueue signatures;
 
@@ -73,7 +74,7 @@ public final class LoginHandler {
             CallQueue.Limits limits,
             BiPredicate<Call, AuthenticateRequest> external) {
         this.external = external;
-        this.checks = new CallQueue(limits, passwords.threads(), passwords::offer);
+        this.checks = new LoginQueue(passwords, limits);
         this.signatures = new CallQueue(limits, passwords.threads(), passwords::offer);
         this.requests = requests;
         this.store = store;
@@ -117,7 +118,28 @@ public final class LoginHandler {
 
         void check() {
             tries++;
-            checks.submit(call, request.getSerializedSize(), this::begin);
+            if (!tryRememberedPassword()) {
+                checks.submit(call, request.getName(), request.getSerializedSize(), this::begin);
+            }
+        }
+
+        /** Skips the queue, so that other users' wrong passwords do not delay the login. */
+        private boolean tryRememberedPassword() {
+            User user = tries == 1 && authentication.isOn() && !tokens.isCrowded() ? readUser() : null;
+            if (user == null
+                    || user.getOptions().getNoPassword()
+                    || !passwords.isRemembered(user.getPassword().toByteArray(), request.getPassword())) {
+                return false;
+            }
+            passwordId = PasswordVersion.idOf(user);
+            propose(tokens.generateRandomPart());
+            return true;
+        }
+
+        private @Nullable User readUser() {
+            try (StoreView view = store.openView()) {
+                return AuthRows.user(view.backend(), request.getName());
+            }
         }
 
         /** Reads the user only now, because a long wait could span a password change. */
@@ -125,17 +147,14 @@ public final class LoginHandler {
             if (!authentication.isOn()) {
                 throw new RequestException(EtcdError.AUTH_NOT_ENABLED);
             }
-            User user;
-            try (StoreView view = store.openView()) {
-                user = AuthRows.user(view.backend(), request.getName());
-            }
+            User user = readUser();
             if (user != null && user.getOptions().getNoPassword()) {
                 call.fail(StatusCode.UNKNOWN, NO_PASSWORD_USER);
                 return;
             }
             passwordId = user == null ? "" : PasswordVersion.idOf(user);
             byte[] hash = user == null ? null : user.getPassword().toByteArray();
-            if (!passwords.matches(hash, request.getPassword())) {
+            if (!passwords.matches(hash, request.getPassword(), !tokens.isCrowded())) {
                 LOG.atWarn()
                         .addKeyValue("user", request.getName())
                         .addKeyValue("client", call.remoteAddress())

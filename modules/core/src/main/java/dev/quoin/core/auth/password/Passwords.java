@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
+import dev.quoin.api.host.Meters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,11 @@ public final class Passwords implements AutoCloseable {
     private static final int MAX_WAITING = 64;
 
     private final Bcrypt bcrypt;
+    private final PasswordCache cache;
+    private final Meters.Counter bcryptChecks;
+    /** Selected by the HMAC of the credentials, so that equal logins on two threads share one bcrypt run. */
+    private final Object[] locks = Stream.generate(Object::new).limit(256).toArray();
+
     private final List<Agent> agents = new ArrayList<>();
     private final AtomicInteger nextAgent = new AtomicInteger();
 
@@ -32,6 +39,9 @@ public final class Passwords implements AutoCloseable {
         for (int i = 0; i < options.threads(); i++) {
             agents.add(host.startAgent("auth-password-" + i, MAX_WAITING, () -> {}));
         }
+        this.cache = new PasswordCache(random, host.clock(), agents.getFirst());
+        this.bcryptChecks = host.meters()
+                .counter("quoin_auth_bcrypt_checks_total", "Passwords that were checked with bcrypt, not from memory.");
     }
 
     /** Returns true if a password exceeds bcrypt's length limit. */
@@ -44,13 +54,29 @@ public final class Passwords implements AutoCloseable {
         return bcrypt.hash(password);
     }
 
-    /** Checks a password on a password thread. Takes equally long if the user is unknown and the hash is null. */
-    public boolean matches(byte @Nullable [] hash, String password) {
-        if (hash == null) {
-            bcrypt.dummyCheck(password);
-            return false;
+    /** Checks a password on a password thread. A mismatch takes equally long if the user is unknown and has no hash. */
+    public boolean matches(byte @Nullable [] hash, String password, boolean mayUseCache) {
+        byte[] mac = cache.mac(hash == null ? new byte[0] : hash, password);
+        synchronized (locks[Byte.toUnsignedInt(mac[0])]) {
+            if (hash == null) {
+                bcryptChecks.increment();
+                bcrypt.dummyCheck(password);
+                return false;
+            }
+            if (mayUseCache && cache.contains(hash, mac)) {
+                return true;
+            }
+            bcryptChecks.increment();
+            boolean matches = bcrypt.matches(hash, password);
+            cache.checked(hash, mac, matches);
+            return matches;
         }
-        return bcrypt.matches(hash, password);
+    }
+
+    /** Returns true if a password is known to match, and false if a check must decide. Never blocks. */
+    public boolean isRemembered(byte[] hash, String password) {
+        // The length bounds the time on an event loop.
+        return password.length() <= Bcrypt.MAX_BYTES && cache.tryGuess(hash, password);
     }
 
     public int threads() {

@@ -53,6 +53,11 @@ final class SimpleTokens implements Tokens {
     }
 
     @Override
+    public boolean isCrowded() {
+        return tokens.size() >= MAX_TOKENS / 4;
+    }
+
+    @Override
     public String assign(String user, String randomPart, long index) {
         String token = randomPart + "." + Long.toUnsignedString(index);
         // etcd and earlier releases log no random part unless they use simple tokens. Anyone could guess that token.

@@ -14,6 +14,14 @@ public interface Tokens extends AutoCloseable {
     String generateRandomPart();
 
     /**
+     * Returns true if so many tokens are valid that logins must be slow. Remembered passwords would otherwise let one
+     * client use up all tokens within a minute, and lock everybody out.
+     */
+    default boolean isCrowded() {
+        return false;
+    }
+
+    /**
      * Applies a login. Called by the apply thread.
      *
      * @param randomPart the value from {@link #generateRandomPart}

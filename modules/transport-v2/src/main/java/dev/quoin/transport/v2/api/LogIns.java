@@ -8,9 +8,13 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +23,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogIns {
     private static final int MAX_TOKENS = 1000;
+    private static final String MAC = "HmacSHA256";
     private static final String BASIC = "Basic ";
     private static final String NOT_ENABLED = "etcdserver: authentication is not enabled";
 
     private final ApiHandler handler;
+    /** The tokens by an HMAC of the header, so that the map holds no password. */
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
 
     public LogIns(ApiHandler handler) {
         this.handler = handler;
+    }
+
+    private static String idOf(String authorization) {
+        try {
+            Mac mac = Mac.getInstance(MAC);
+            mac.init(Key.VALUE);
+            return Base64.getEncoder().encodeToString(mac.doFinal(authorization.getBytes(StandardCharsets.UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has " + MAC, e);
+        }
+    }
+
+    /** Created at the first login, because a secure generator slows down the start. */
+    private static final class Key {
+        static final SecretKeySpec VALUE = new SecretKeySpec(new SecureRandom().generateSeed(32), MAC);
     }
 
     /**
@@ -43,11 +64,11 @@ public final class LogIns {
             String token = Credentials.bare(authorization);
             return new Api(handler, request, memory, token.equals(authorization) ? null : token);
         }
-        String known = tokens.get(authorization);
+        String known = tokens.get(idOf(authorization));
         String token = known == null ? logIn(request, authorization, memory) : known;
         Api api = new Api(handler, request, memory, token);
         api.renewTokenWith(() -> {
-            tokens.remove(authorization);
+            tokens.remove(idOf(authorization));
             return logIn(request, authorization, memory);
         });
         return api;
@@ -75,7 +96,7 @@ public final class LogIns {
             if (tokens.size() >= MAX_TOKENS) {
                 tokens.clear();
             }
-            tokens.put(authorization, token);
+            tokens.put(idOf(authorization), token);
             return token;
         } catch (ApiException e) {
             if (e.text().equals(NOT_ENABLED)) {
