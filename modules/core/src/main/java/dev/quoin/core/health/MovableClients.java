@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.caller.Hosts;
 import dev.quoin.core.health.CallTable.Stage;
 import dev.quoin.core.health.Condition.Cause;
 import dev.quoin.protocol.rpc.RangeRequest;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +81,9 @@ public final class MovableClients {
         Mark old = isMarked(term) ? mark : null;
         Mark current = old == null ? new Mark(term) : old;
         current.renewedAt = clock.nanoTime();
-        current.leaderHosts = new HashSet<>(leaderHosts);
+        // The leader names its hosts as in an address, which has brackets around IPv6.
+        current.leaderHosts =
+                leaderHosts.stream().map(host -> Hosts.of(host + ":0")).collect(Collectors.toSet());
         mark = current;
         return old == null;
     }
@@ -118,7 +122,7 @@ public final class MovableClients {
 
     /** Returns true if a call may be referred, and then remembers it. */
     synchronized boolean tryMove(String address, int fingerprint, long timeoutNanos) {
-        Attempt attempt = new Attempt(host(address), fingerprint);
+        Attempt attempt = new Attempt(Hosts.of(address), fingerprint);
         if (mark == null || !mark.mayMove(attempt.host)) {
             return false;
         }
@@ -164,10 +168,6 @@ public final class MovableClients {
 
     /** Returns true if the client of an open stream is taken to have another member. */
     public synchronized boolean hasOtherMember(Call call) {
-        return mark != null && mark.mayMove(host(call.remoteAddress()));
-    }
-
-    private static String host(String address) {
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        return mark != null && mark.mayMove(Hosts.of(call.remoteAddress()));
     }
 }

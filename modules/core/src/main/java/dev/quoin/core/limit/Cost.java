@@ -1,7 +1,9 @@
 package dev.quoin.core.limit;
 
+import com.google.protobuf.Message;
 import dev.quoin.core.kv.TxnExecution;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.Compare;
 import dev.quoin.protocol.rpc.RequestOp;
 import dev.quoin.protocol.rpc.TxnRequest;
 import java.util.List;
@@ -15,15 +17,16 @@ record Cost(int reads, int writes) {
     private static final Cost WRITE = new Cost(0, 1);
 
     /**
-     * Returns the least cost of a request, or null if no rule applies to the method. Rules cover only the methods that
-     * applications use for their data. An operator can therefore always log in, examine the cluster and remove a rule.
+     * Returns the least cost of a request, or null if no rule applies to the method. An operator can therefore always
+     * examine the cluster and remove a rule.
      */
     static @Nullable Cost of(EtcdMethods method) {
         return switch (method) {
             case KV_RANGE, KV_RANGE_STREAM, WATCH, LEASE_TIME_TO_LIVE, LEASE_LEASES -> READ;
-            case ELECTION_LEADER, ELECTION_OBSERVE -> READ;
+            case ELECTION_LEADER, ELECTION_OBSERVE, MAINTENANCE_SNAPSHOT, MAINTENANCE_HASH, MAINTENANCE_HASH_KV -> READ;
             case KV_PUT, KV_DELETE_RANGE, KV_TXN, LEASE_GRANT, LEASE_REVOKE -> WRITE;
             case ELECTION_CAMPAIGN, ELECTION_PROCLAIM, ELECTION_RESIGN, LOCK_LOCK, LOCK_UNLOCK -> WRITE;
+            case AUTHENTICATE, KV_COMPACT, MAINTENANCE_DEFRAGMENT -> WRITE;
             // A rate must not cost a client its leases. Only a block stops renewals.
             case LEASE_KEEP_ALIVE -> NONE;
             default -> null;
@@ -31,31 +34,43 @@ record Cost(int reads, int writes) {
     }
 
     /**
-     * Returns the cost of a transaction's larger branch. In a transaction that writes, reads of single keys are free,
-     * so that a limit for lists does not slow down the updates of Kubernetes, which read the key if they fail.
+     * Returns the cost of a request whose method has this least cost. A write includes reading one key, as with
+     * {@code prev_kv}. A limit for lists therefore spares the updates of Kubernetes, which read the key if they fail.
      */
-    static Cost of(TxnRequest txn) {
-        boolean isReadOnly = TxnExecution.isReadOnly(txn);
-        return ofLargerBranch(txn, isReadOnly).max(isReadOnly ? READ : WRITE);
+    Cost forRequest(Message request) {
+        if (!(request instanceof TxnRequest txn)) {
+            return this;
+        }
+        Cost all = ofLargerBranch(txn, true);
+        return TxnExecution.isReadOnly(txn)
+                ? all.max(READ)
+                : new Cost(all.reads - 1, 1).max(ofLargerBranch(txn, false));
     }
 
     private static Cost ofLargerBranch(TxnRequest txn, boolean countsGets) {
-        return of(txn.getSuccessList(), countsGets).max(of(txn.getFailureList(), countsGets));
+        Cost cost = of(txn.getSuccessList(), countsGets).max(of(txn.getFailureList(), countsGets));
+        for (Compare compare : txn.getCompareList()) {
+            cost = cost.plus(compare.getRangeEnd().isEmpty() ? NONE : READ);
+        }
+        return cost;
     }
 
     private static Cost of(List<RequestOp> branch, boolean countsGets) {
-        Cost sum = NONE;
-        for (RequestOp op : branch) {
-            Cost cost = switch (op.getRequestCase()) {
-                case REQUEST_RANGE ->
-                    countsGets || !op.getRequestRange().getRangeEnd().isEmpty() ? READ : NONE;
-                case REQUEST_PUT, REQUEST_DELETE_RANGE -> WRITE;
-                case REQUEST_TXN -> ofLargerBranch(op.getRequestTxn(), countsGets);
-                case REQUEST_NOT_SET -> NONE;
-            };
-            sum = new Cost(sum.reads + cost.reads, sum.writes + cost.writes);
-        }
-        return sum;
+        return branch.stream().map(op -> of(op, countsGets)).reduce(NONE, Cost::plus);
+    }
+
+    private static Cost of(RequestOp op, boolean countsGets) {
+        return switch (op.getRequestCase()) {
+            case REQUEST_RANGE ->
+                countsGets || !op.getRequestRange().getRangeEnd().isEmpty() ? READ : NONE;
+            case REQUEST_PUT, REQUEST_DELETE_RANGE -> WRITE;
+            case REQUEST_TXN -> ofLargerBranch(op.getRequestTxn(), countsGets);
+            case REQUEST_NOT_SET -> NONE;
+        };
+    }
+
+    private Cost plus(Cost other) {
+        return new Cost(reads + other.reads, writes + other.writes);
     }
 
     private Cost max(Cost other) {

@@ -1,34 +1,30 @@
 package dev.quoin.core.limit;
 
-import dev.quoin.api.host.Agent;
+import com.google.protobuf.Message;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.quota.ClientLimit;
 import dev.quoin.core.quota.ClientLimits;
-import dev.quoin.core.response.HeapBudget;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the requests and errors of limited clients. Waiting is bounded by the call's deadline, and in bytes. The bytes
- * come from a budget of their own, and not from the transport's, so that other clients never wait for them.
- * Thread-safe.
+ * come from a budget of their own, and not from the transport's, so that other clients never wait for them. Called on
+ * the event loop of each call.
  */
-final class Delays {
+record Delays(ClientLimits limits, Clock clock, WaitingMemory memory, Turns turns) {
     /** A client that repeats a rejected request at once can do so only once in this time. */
     static final long ERROR_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The estimated heap size of a waiting call in the transport and in the core, without its request. */
+    static final int CALL_BYTES = 1024;
 
     /** Below the default request timeout of 7 s, after which a member gives up a call that it has relayed. */
     private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
-    /** The estimated heap size of a waiting call in the transport and in the core, without its request. */
-    private static final int CALL_BYTES = 1024;
-
-    private final ClientLimits limits;
-    private final Agent agent;
-    private final Clock clock;
-    private final WaitingMemory memory;
 
     /** A copy of a request, which counts against the budget until it is released. */
     record Held(ByteBuffer request, Runnable releaseMemory) {
@@ -36,17 +32,6 @@ final class Delays {
             releaseMemory.run();
             return request;
         }
-    }
-
-    Delays(ClientLimits limits, Clock clock, HeapBudget budget) {
-        this.limits = limits;
-        this.agent = limits.agent();
-        this.clock = clock;
-        this.memory = new WaitingMemory(budget);
-    }
-
-    long nanoTime() {
-        return clock.nanoTime();
     }
 
     /** Returns the time for which a call may wait. A quarter of its remaining time is left for serving it. */
@@ -57,40 +42,51 @@ final class Delays {
                 : Math.clamp((deadline - clock.nanoTime()) / 4 * 3, 0, MAX_WAIT_NANOS);
     }
 
+    /** Waits for the turns of a request. A patient request waits until its call is canceled. */
+    void await(
+            Call call,
+            List<ClientLimit> rules,
+            List<Turns.Charge> charges,
+            Message request,
+            int bytes,
+            boolean isPatient,
+            Consumer<Boolean> outcome) {
+        limits.countDelayed(rules);
+        CostedCall.limited(call);
+        long maxWait = maxWaitNanos(call);
+        List<Integer> groups = Groups.of(call, request, maxWait < MAX_WAIT_NANOS, isPatient);
+        long giveUpAt = isPatient ? Long.MAX_VALUE : clock.nanoTime() + maxWait;
+        turns.await(new Turns.Request(call, groups, bytes, giveUpAt, outcome), charges);
+    }
+
     /** Copies a request, or returns null if the rules' share of the budget has no space for it. */
     @Nullable
     Held hold(List<ClientLimit> rules, ByteBuffer request) {
         Runnable release = memory.tryReserve(rules, (long) CALL_BYTES + request.remaining());
-        if (release == null) {
-            return null;
-        }
-        return new Held(
-                ByteBuffer.allocate(request.remaining())
-                        .put(request.duplicate())
-                        .flip(),
-                release);
+        return release == null ? null : new Held(copy(request), release);
+    }
+
+    static ByteBuffer copy(ByteBuffer request) {
+        return ByteBuffer.allocate(request.remaining()).put(request.duplicate()).flip();
     }
 
     /** Runs a task on the call's event loop after a delay. */
     void after(long nanos, Call call, Runnable task) {
-        agent.schedule(nanos, () -> call.loop().execute(task));
+        limits.agent().schedule(nanos, () -> call.loop().execute(task));
     }
 
-    /** Counts a rejection, and runs the task that reports it after the error delay. Called on the call's event loop. */
-    void reject(Call call, List<ClientLimit> rules, Runnable report) {
+    /** Counts a rejection, and fails the call after the error delay. */
+    void reject(Call call, List<ClientLimit> rules, Refusal refusal) {
         limits.countRejected(rules);
-        Runnable release = memory.tryReserve(rules, CALL_BYTES);
+        CostedCall.limited(call);
+        Runnable release = rules.isEmpty() ? null : memory.tryReserve(rules.getFirst(), CALL_BYTES);
         if (release == null) {
-            report.run();
+            refusal.fail(call);
             return;
         }
         after(Math.min(ERROR_DELAY_NANOS, maxWaitNanos(call)), call, () -> {
             release.run();
-            report.run();
+            refusal.fail(call);
         });
-    }
-
-    void reject(Call call, List<ClientLimit> rules, Refusal refusal) {
-        reject(call, rules, () -> refusal.fail(call));
     }
 }

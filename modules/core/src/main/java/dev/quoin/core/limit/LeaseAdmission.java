@@ -1,11 +1,10 @@
 package dev.quoin.core.limit;
 
-import dev.quoin.api.host.Agent;
-import dev.quoin.api.host.Clock;
 import dev.quoin.api.storage.StorageException;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.UnaryHandler;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.quota.ClientLimit;
 import dev.quoin.core.quota.GrantedLeases;
@@ -24,19 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Admits a lease grant if the client is below its limit for leases. At the limit, the grant waits while the agent looks
  * up which of the client's leases still exist, so that revocations and expiries need no bookkeeping. Thread-safe.
  */
-final class LeaseAdmission {
-    private final Store store;
-    private final Agent agent;
-    private final Delays delays;
-    private final Clock clock;
-
-    LeaseAdmission(Store store, Agent agent, Delays delays, Clock clock) {
-        this.store = store;
-        this.agent = agent;
-        this.delays = delays;
-        this.clock = clock;
-    }
-
+record LeaseAdmission(Store store, Delays delays) {
     /** Returns a handler that passes the grants within the rules to {@code next}. */
     UnaryHandler before(UnaryHandler next, List<ClientLimit> rules) {
         return (call, request) -> {
@@ -52,11 +39,13 @@ final class LeaseAdmission {
             delays.reject(call, rules, Refusal.LEASES);
             return;
         }
+        CostedCall.limited(call);
+        long now = delays.clock().nanoTime();
         long wait = rules.stream()
-                .mapToLong(limit -> limit.leases().nanosUntilPrune(clock.nanoTime()))
+                .mapToLong(limit -> limit.leases().nanosUntilPrune(now))
                 .max()
                 .orElse(0);
-        agent.schedule(Math.min(wait, delays.maxWaitNanos(call)), () -> {
+        delays.limits().agent().schedule(Math.min(wait, delays.maxWaitNanos(call)), () -> {
             prune(rules);
             call.loop().execute(() -> {
                 ByteBuffer copy = held.release();
@@ -69,7 +58,8 @@ final class LeaseAdmission {
 
     private void prune(List<ClientLimit> rules) {
         try (StoreView view = store.openView()) {
-            rules.forEach(limit -> limit.leases().prune(id -> LeaseTable.exists(view, id), clock.nanoTime()));
+            long now = delays.clock().nanoTime();
+            rules.forEach(limit -> limit.leases().prune(id -> LeaseTable.exists(view, id), now));
         } catch (StorageException e) {
             // An exception would make the member exit. The leases keep counting until the next grant tries again.
         }

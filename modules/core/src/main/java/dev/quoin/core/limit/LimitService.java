@@ -33,21 +33,9 @@ import org.jspecify.annotations.Nullable;
  * The methods that set and remove client limits. Each change is an urgent write of the rule's key, so that it does not
  * wait behind the flood that it should stop.
  */
-public final class LimitService {
+public record LimitService(ClientLimits limits, Authentication authentication, Proposer proposer, Clock clock) {
     private static final long MAX_DURATION_MILLIS = Duration.ofDays(3650).toMillis();
     private static final int MAX_ATTEMPTS = 5;
-
-    private final ClientLimits limits;
-    private final Authentication authentication;
-    private final Proposer proposer;
-    private final Clock clock;
-
-    public LimitService(ClientLimits limits, Authentication authentication, Proposer proposer, Clock clock) {
-        this.limits = limits;
-        this.authentication = authentication;
-        this.proposer = proposer;
-        this.clock = clock;
-    }
 
     public void register(ApiMethods methods) {
         methods.unary(EtcdMethods.QUOTAS_SET_LIMIT, this::set);

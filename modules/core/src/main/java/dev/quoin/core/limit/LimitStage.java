@@ -1,26 +1,32 @@
 package dev.quoin.core.limit;
 
+import com.google.protobuf.Message;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.caller.Callers;
+import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.kv.TxnDecoding;
 import dev.quoin.core.quota.ClientLimit;
 import dev.quoin.core.quota.ClientLimits;
 import dev.quoin.core.response.CallResponses;
+import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.HeapBudget;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.core.store.Store;
+import dev.quoin.core.wire.Nesting;
+import dev.quoin.core.wire.PlainEncoding;
 import dev.quoin.protocol.method.EtcdMethods;
-import dev.quoin.protocol.rpc.TxnRequest;
+import dev.quoin.protocol.rpc.RangeRequest;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The pipeline stage that delays or rejects the calls of a limited user or address. While no rule is in force, it costs
@@ -31,7 +37,7 @@ public final class LimitStage {
     private final Callers callers;
     private final Delays delays;
     private final LeaseAdmission leases;
-    private final BlockAdmission blocks;
+    private final Releases releases;
     private final int maxTxnOps;
     /** Streams end in the order in which they opened, so that a simulation can be repeated. Iterate over a copy. */
     private final Set<LimitedStream> streams = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -47,10 +53,14 @@ public final class LimitStage {
         this.limits = limits;
         this.callers = callers;
         this.maxTxnOps = maxTxnOps;
-        this.delays = new Delays(limits, clock, waiting);
-        this.leases = new LeaseAdmission(store, limits.agent(), delays, clock);
-        this.blocks = new BlockAdmission(store, limits, delays, maxTxnOps);
-        limits.onChange(() -> List.copyOf(streams).forEach(LimitedStream::applyRules));
+        WaitingMemory memory = new WaitingMemory(waiting);
+        this.delays = new Delays(limits, clock, memory, new Turns(limits.agent(), clock, memory));
+        this.leases = new LeaseAdmission(store, delays);
+        this.releases = new Releases(store);
+        limits.onChange(() -> {
+            List.copyOf(streams).forEach(LimitedStream::applyRules);
+            delays.turns().serveAll();
+        });
     }
 
     /** Links this stage to {@code next}. */
@@ -71,72 +81,65 @@ public final class LimitStage {
         };
     }
 
-    private void admit(EtcdMethods method, Cost least, Call call, ByteBuffer request, UnaryHandler next) {
-        List<ClientLimit> rules = rulesOf(call);
+    private void admit(EtcdMethods method, Cost least, Call call, ByteBuffer bytes, UnaryHandler next) {
+        List<ClientLimit> rules = rulesOf(method, call);
         if (rules.isEmpty()) {
-            next.handle(call, request);
+            next.handle(call, bytes);
             return;
         }
-        if (Refusal.isBlocked(rules)) {
-            blocks.admit(method, call, request, rules, next);
-            return;
-        }
-        TxnRequest txn = method == EtcdMethods.KV_TXN
-                ? TxnDecoding.received(request.duplicate(), maxTxnOps).txn()
-                : null;
-        Cost cost = txn == null ? least : Cost.of(txn);
+        Message request = decode(method, bytes);
         UnaryHandler handler = method == EtcdMethods.LEASE_GRANT ? leases.before(next, rules) : next;
-        if (limits.reserve(rules, cost.reads(), cost.writes(), 0) == 0) {
-            handler.handle(call, request);
+        List<Turns.Charge> charges = Turns.Charge.of(rules, least.forRequest(request));
+        if (isBlocked(method, rules, request) && !awaitsPredecessor(request)) {
+            delays.reject(call, rules, Refusal.BLOCKED);
+        } else if (charges.stream().anyMatch(charge -> charge.rate().isExceededBy(charge.operations()))) {
+            delays.reject(call, rules, Refusal.SIZE);
+        } else if (delays.turns().tryPay(charges)) {
+            handler.handle(call, bytes);
         } else {
-            boolean isRelease = txn == null ? Releases.includes(method, request) : Releases.includes(txn);
-            delay(method, call, request, rules, cost, isRelease, handler);
+            // Keep only the bytes, because a decoded transaction can be many times larger.
+            ByteBuffer copy = Delays.copy(bytes);
+            boolean isPatient = awaitsPredecessor(request) || releases.includes(request);
+            Consumer<Boolean> outcome = hasTurn -> resume(method, call, copy, hasTurn, handler);
+            delays.await(call, rules, charges, request, copy.remaining(), isPatient, outcome);
         }
     }
 
-    /** Delays a request above a rate, or rejects it. A rejected request does not count against the rates. */
-    private void delay(
-            EtcdMethods method,
-            Call call,
-            ByteBuffer request,
-            List<ClientLimit> rules,
-            Cost cost,
-            boolean isRelease,
-            UnaryHandler next) {
-        Delays.Held held = delays.hold(rules, request);
-        if (held == null) {
-            if (isRelease) {
-                next.handle(call, request);
-            } else {
-                delays.reject(call, rules, Refusal.RATE);
-            }
-            return;
-        }
-        long maxWait = delays.maxWaitNanos(call);
-        long wait = limits.reserve(rules, cost.reads(), cost.writes(), maxWait);
-        if (wait < 0 && !isRelease) {
-            held.release();
-            delays.reject(call, rules, Refusal.RATE);
-            return;
-        }
-        limits.countDelayed(rules);
-        delays.after(wait < 0 ? maxWait : wait, call, () -> resume(method, call, held.release(), next));
-    }
-
-    private void resume(EtcdMethods method, Call call, ByteBuffer request, UnaryHandler next) {
+    private void resume(EtcdMethods method, Call call, ByteBuffer bytes, boolean hasTurn, UnaryHandler next) {
         if (CallResponses.closeIfCancelled(call)) {
             return;
         }
         try {
-            List<ClientLimit> rules = rulesOf(call);
-            if (Refusal.isBlocked(rules)) {
-                blocks.admit(method, call, request, rules, next);
+            List<ClientLimit> rules = rulesOf(method, call);
+            boolean isBlocked = Refusal.isBlocked(rules) && isBlocked(method, rules, decode(method, bytes));
+            if (hasTurn && !isBlocked) {
+                next.handle(call, bytes);
             } else {
-                next.handle(call, request);
+                delays.reject(call, rules, isBlocked ? Refusal.BLOCKED : Refusal.RATE);
             }
         } catch (RuntimeException e) {
             CallResponses.fail(call, e);
         }
+    }
+
+    private Message decode(EtcdMethods method, ByteBuffer bytes) {
+        return method == EtcdMethods.KV_TXN
+                ? TxnDecoding.received(bytes.duplicate(), maxTxnOps).txn()
+                : Decoding.knownFields(method.request().getParserForType(), PlainEncoding.of(Nesting.FLAT, bytes));
+    }
+
+    /** A block admits only releases and logins, which take turns at its write rate. */
+    private boolean isBlocked(EtcdMethods method, List<ClientLimit> rules, Message request) {
+        return Refusal.isBlocked(rules) && method != EtcdMethods.AUTHENTICATE && !releases.includes(request);
+    }
+
+    /**
+     * Returns true for a read that waits instead of failing. It gains no turn, and a block has none. If that read
+     * fails, Go's {@code Election.Campaign} abandons its key, which then leads the election for as long as the session
+     * lives.
+     */
+    private static boolean awaitsPredecessor(Message request) {
+        return request instanceof RangeRequest range && range.getMaxCreateRevision() > 0;
     }
 
     /** Links this stage to {@code next}. */
@@ -147,15 +150,18 @@ public final class LimitStage {
         }
         return call -> {
             // A stream outlives its token, so the user must be determined now.
-            LimitedStream stream = new LimitedStream(call, method, cost, userOf(call), limits, delays, streams::remove);
+            LimitedStream stream =
+                    new LimitedStream(call, method, cost, userOf(call), delays, releases, streams::remove);
             // Register before reading the rules, so that no change of the rules misses the stream.
             streams.add(stream);
             return stream.open(next);
         };
     }
 
-    private List<ClientLimit> rulesOf(Call call) {
-        return limits.find(limits.hasUserRules() ? userOf(call) : "", call.remoteAddress());
+    /** No user's rule applies to a login, because anybody can send any name, and could use up that user's turns. */
+    private List<ClientLimit> rulesOf(EtcdMethods method, Call call) {
+        boolean needsUser = limits.hasUserRules() && method != EtcdMethods.AUTHENTICATE;
+        return limits.find(needsUser ? userOf(call) : "", call.remoteAddress());
     }
 
     /** Returns an empty name if the credentials are missing or invalid. A later stage rejects such a call. */
@@ -188,6 +194,7 @@ public final class LimitStage {
         @Override
         public void close(StatusCode code, String message) {
             if (isBlocked && code != StatusCode.OK) {
+                CostedCall.limited(call);
                 Refusal.BLOCKED.fail(call);
             } else {
                 super.close(code, message);

@@ -1,14 +1,15 @@
 package dev.quoin.core.limit;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
+import dev.quoin.core.caller.CostedCall;
+import dev.quoin.core.health.ClientType;
 import dev.quoin.core.quota.ClientLimit;
-import dev.quoin.core.quota.ClientLimits;
 import dev.quoin.core.response.CallResponses;
+import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.Resumable;
 import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.core.watch.WatchAllowance;
@@ -18,7 +19,6 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,37 +26,23 @@ import org.jspecify.annotations.Nullable;
  * A stream that a rule can slow down or end, even if the rule is set later. Requests reach the handler in order, each
  * after its delay. The handler's flow control bounds the number that wait.
  *
- * <p>After a reconnect, etcd's Go client resumes its watches one at a time, each from a revision. If each one waited,
- * the last would get no events for minutes, while the client's leases are renewed. A new stream therefore delays only
- * its first watch and the watches without a revision. A client that loops on one stream slows down after
- * {@link #RESUMPTION_NANOS} at the latest, and one that opens new streams slows down at once.
- *
- * <p>A block must not fail the watch with which a candidate waits for its predecessor (see {@link Releases}). It
- * therefore ends a watch stream once, with a status after which clients resume, and then refuses the other watches.
- *
  * <p>The event loop owns the handler and the waiting requests. It may close the call while the handler's thread sends,
  * because the stage Admit serializes both for every stream that depends on the cluster.
  */
 final class LimitedStream extends ForwardedCall implements CallListener, Resumable, WatchAllowance {
-    private static final long RESUMPTION_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** Bounds the retries of a blocked client on a new stream, without holding up the watch of a lock for long. */
-    private static final long BLOCKED_RESUMPTION_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
     private final EtcdMethods method;
     private final Cost cost;
     private final String user;
-    private final ClientLimits limits;
     private final Delays delays;
+    private final Releases releases;
     private final Consumer<LimitedStream> onEnd;
-    private final long resumptionEnd;
 
     /** Written under the lock. Invariant: each of these rules includes {@link #watches} in its count. */
     private volatile List<ClientLimit> rules = List.of();
 
-    @GuardedBy("this")
-    private int watches;
+    /** This field and the next are written under the lock. */
+    private volatile int watches;
 
-    /** Written under the lock. */
     private volatile boolean hasEnded;
 
     /** Null if the handler must get no further events. */
@@ -65,40 +51,34 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     private @Nullable ArrayDeque<Delays.Held> waiting;
 
     private boolean isHalfClosePending;
-    private boolean hasChargedWatch;
+    private boolean hasRefusedWatch;
 
-    /**
-     * Wraps a call.
-     *
-     * @param cost the cost of each request
-     * @param onEnd called when the stream ends for any reason
-     */
+    /** Wraps a call whose requests each have a cost. {@code onEnd} runs when the stream ends for any reason. */
     LimitedStream(
             Call call,
             EtcdMethods method,
             Cost cost,
             String user,
-            ClientLimits limits,
             Delays delays,
+            Releases releases,
             Consumer<LimitedStream> onEnd) {
         super(call);
         this.method = method;
         this.cost = cost;
         this.user = user;
-        this.limits = limits;
+        this.releases = releases;
         this.delays = delays;
         this.onEnd = onEnd;
-        this.resumptionEnd = delays.nanoTime() + RESUMPTION_NANOS;
     }
 
     /** Opens the stream on a handler, or rejects it. Called on the event loop. */
     CallListener open(StreamHandler next) {
         findRules();
         boolean isObserver = method == EtcdMethods.ELECTION_OBSERVE;
-        if (method != EtcdMethods.WATCH && Refusal.isBlocked(rules)) {
-            reject(Refusal.BLOCKED);
-        } else if (isObserver && !allowsAnotherWatch()) {
-            reject(Refusal.WATCHES);
+        if (Refusal.isBlocked(rules)) {
+            delays.reject(this, rules, Refusal.BLOCKED);
+        } else if (isObserver && !allowsAnotherWatch(1)) {
+            delays.reject(this, rules, Refusal.WATCHES);
         } else {
             setWatches(isObserver ? 1 : 0);
             try {
@@ -111,39 +91,24 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         return this;
     }
 
-    /** Adopts the current rules, and ends the stream if they newly block it. Any thread may call this. */
+    /** Adopts the current rules, and ends the stream if they block it. Any thread may call this. */
     void applyRules() {
-        if (findRules()) {
+        findRules();
+        if (Refusal.isBlocked(rules)) {
             loop().execute(() -> {
                 if (handler != null && !hasEnded) {
-                    limits.countRejected(rules);
-                    endBlocked();
+                    abort(Refusal.BLOCKED);
                 }
             });
         }
     }
 
-    private void endBlocked() {
-        if (method != EtcdMethods.WATCH) {
-            abort(Refusal.BLOCKED);
-            return;
-        }
-        Runnable closing = () -> fail(StatusCode.UNAVAILABLE, Refusal.BLOCKED.text);
-        if (!end(closing)) {
-            closing.run();
-            onCancel();
-        }
-    }
-
-    /** Returns true if the rules block the stream, and the previous ones did not. */
-    private synchronized boolean findRules() {
-        boolean wasBlocked = Refusal.isBlocked(rules);
+    private synchronized void findRules() {
         if (!hasEnded) {
             addWatches(-watches);
-            rules = limits.find(user, remoteAddress());
+            rules = delays.limits().find(user, remoteAddress());
             addWatches(watches);
         }
-        return !wasBlocked && Refusal.isBlocked(rules);
     }
 
     @Override
@@ -155,9 +120,7 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     }
 
     private void addWatches(int count) {
-        for (ClientLimit limit : rules) {
-            limit.addWatches(count);
-        }
+        rules.forEach(limit -> limit.addWatches(count));
     }
 
     @Override
@@ -165,21 +128,29 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         if (allows(watch)) {
             return null;
         }
-        limits.countRejected(rules);
-        return Refusal.isBlocked(rules) ? Refusal.BLOCKED.text : Refusal.WATCHES.text;
+        delays.limits().countRejected(rules);
+        loop().execute(() -> CostedCall.limited(this));
+        return Refusal.WATCHES.text;
     }
 
+    /**
+     * A watch of one leased key may use twice the limit. A candidate waits for its predecessor with such a watch, and
+     * Go's {@code Election.Campaign} abandons its key if the watch fails.
+     */
     private boolean allows(WatchCreateRequest watch) {
-        return (allowsAnotherWatch() && !Refusal.isBlocked(rules)) || Releases.watchesPredecessor(watch);
+        return allowsAnotherWatch(1)
+                || (allowsAnotherWatch(2)
+                        && watch.getRangeEnd().isEmpty()
+                        && releases.hasLease(watch.getKey(), watch.getStartRevision()));
     }
 
-    private boolean allowsAnotherWatch() {
-        for (ClientLimit limit : rules) {
-            if (!limit.allowsAnotherWatch()) {
-                return false;
-            }
-        }
-        return true;
+    private boolean allowsAnotherWatch(int factor) {
+        return rules.stream().allMatch(limit -> limit.allowsAnotherWatch(factor));
+    }
+
+    @Override
+    public boolean acceptsRefusal() {
+        return ClientType.isPersistent(this);
     }
 
     @Override
@@ -188,100 +159,70 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         if (listener == null) {
             return;
         }
-        long wait = waiting == null ? reserve(message) : 0;
-        if (waiting == null && wait == 0) {
+        if (waiting == null && tryAdmit(message)) {
             listener.onMessage(message);
             return;
         }
         Delays.Held held = delays.hold(rules, message);
         if (held == null) {
-            reject(Refusal.RATE);
-        } else if (waiting != null) {
-            waiting.add(held);
+            abort(Refusal.RATE);
         } else {
-            waiting = new ArrayDeque<>(List.of(held));
-            limits.countDelayed(rules);
-            await(wait);
+            waiting = waiting == null ? new ArrayDeque<>() : waiting;
+            waiting.add(held);
         }
     }
 
-    /** Charges a request to the rates, and returns its delay in nanoseconds, or -1 if it must try again later. */
-    private long reserve(ByteBuffer message) {
+    /** Returns true if a request may proceed now. Otherwise {@link #resume} runs later. */
+    private boolean tryAdmit(ByteBuffer message) {
         List<ClientLimit> now = rules;
         if (now.isEmpty() || cost.equals(Cost.NONE)) {
-            return 0;
+            return true;
         }
-        if (method != EtcdMethods.WATCH) {
-            return limits.reserve(now, cost.reads(), cost.writes(), delays.maxWaitNanos(this));
+        Message request = Decoding.knownFields(method.request().getParserForType(), message);
+        if (request instanceof WatchRequest watch && !watch.hasCreateRequest()) {
+            return true;
         }
-        WatchCreateRequest watch = createRequest(message);
-        return watch == null ? 0 : reserveWatch(now, watch);
+        long pause = request instanceof WatchRequest watch ? refusalDelay(watch.getCreateRequest()) : 0;
+        List<Turns.Charge> charges = Turns.Charge.of(now, cost);
+        if (delays.turns().tryPay(charges) && pause == 0) {
+            return true;
+        }
+        // Ending the stream would make the client resume all of its watches, which needs even more turns.
+        boolean isPatient = method == EtcdMethods.WATCH && (watches > 0 || acceptsRefusal());
+        Consumer<Boolean> outcome = hasTurn -> delays.after(hasTurn ? pause : 0, this, () -> resume(hasTurn));
+        delays.await(this, now, charges, request, 0, isPatient, outcome);
+        return false;
     }
 
-    private long reserveWatch(List<ClientLimit> now, WatchCreateRequest watch) {
-        boolean mayBeResumed = watch.getStartRevision() > 0 && delays.nanoTime() - resumptionEnd < 0;
-        if (Refusal.isBlocked(now)) {
-            boolean isPrompt = mayBeResumed && hasChargedWatch;
-            hasChargedWatch = true;
-            return isPrompt ? BLOCKED_RESUMPTION_NANOS : Delays.ERROR_DELAY_NANOS;
-        }
-        if (mayBeResumed && hasChargedWatch) {
-            return 0;
-        }
-        hasChargedWatch = true;
-        long maxWait = delays.maxWaitNanos(this);
-        long wait = limits.reserve(now, cost.reads(), cost.writes(), maxWait);
-        if (wait < 0 && mayBeResumed) {
-            wait = maxWait;
-        }
-        if (wait >= 0 && !allows(watch)) {
-            // The hub will refuse this watch, unless another one ends meanwhile.
-            wait = Math.max(wait, Delays.ERROR_DELAY_NANOS);
-        }
-        return wait;
+    /** After a reconnect, a client must learn soon which of its watches it cannot resume. */
+    private long refusalDelay(WatchCreateRequest watch) {
+        boolean isRefused = acceptsRefusal() && !allows(watch);
+        boolean isResumed = hasRefusedWatch && watch.getStartRevision() > 0;
+        hasRefusedWatch |= isRefused;
+        return isRefused ? Delays.ERROR_DELAY_NANOS / (isResumed ? 50 : 1) : 0;
     }
 
-    private static @Nullable WatchCreateRequest createRequest(ByteBuffer message) {
-        try {
-            WatchRequest request = WatchRequest.parseFrom(message.duplicate());
-            return request.hasCreateRequest() ? request.getCreateRequest() : null;
-        } catch (InvalidProtocolBufferException e) {
-            // The handler rejects the request.
-            return null;
-        }
-    }
-
-    /** Delays the first waiting request. A watch stream is never ended for its rate, because it has other watches. */
-    private void await(long nanos) {
-        if (nanos > 0) {
-            delays.after(nanos, this, () -> resume(true));
-        } else if (method == EtcdMethods.WATCH) {
-            delays.after(Delays.ERROR_DELAY_NANOS, this, () -> resume(false));
-        } else {
-            reject(Refusal.RATE);
-        }
-    }
-
-    /** Passes on the waiting requests, up to the first one that must wait longer. */
-    private void resume(boolean isFirstDue) {
+    /** Passes on the waiting requests, up to the first one that must wait again. */
+    private void resume(boolean hasTurn) {
         ArrayDeque<Delays.Held> queue = waiting;
         CallListener listener = handler;
         if (queue == null || listener == null || hasEnded) {
             dropWaiting();
             return;
         }
+        if (!hasTurn || Refusal.isBlocked(rules)) {
+            abort(hasTurn ? Refusal.BLOCKED : Refusal.RATE);
+            return;
+        }
         try {
-            for (boolean isDue = isFirstDue; !queue.isEmpty(); isDue = false) {
-                long wait = isDue ? 0 : reserve(queue.getFirst().request());
-                if (wait != 0) {
-                    await(wait);
-                    return;
-                }
+            do {
                 listener.onMessage(queue.removeFirst().release());
-            }
-            waiting = null;
-            if (isHalfClosePending) {
-                listener.onHalfClose();
+            } while (!queue.isEmpty() && tryAdmit(queue.getFirst().request()));
+            if (queue.isEmpty()) {
+                waiting = null;
+                if (isHalfClosePending) {
+                    listener.onHalfClose();
+                }
             }
         } catch (RuntimeException e) {
             // The transport is not the caller, so it cannot end the stream.
@@ -297,20 +238,15 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         }
     }
 
-    /** Ends the stream after the error delay. Meanwhile, the handler gets no requests. */
-    private void reject(Refusal refusal) {
-        CallListener listener = handler;
-        handler = null;
-        dropWaiting();
-        delays.reject(this, rules, () -> {
-            handler = listener;
-            abort(refusal);
-        });
-    }
-
+    /** Ends an open stream without the error delay, during which it would still get data. */
     private void abort(Refusal refusal) {
-        refusal.fail(this);
-        onCancel();
+        delays.limits().countRejected(rules);
+        CostedCall.limited(this);
+        dropWaiting();
+        if (!end(() -> refusal.fail(this))) {
+            refusal.fail(this);
+            onCancel();
+        }
     }
 
     @Override

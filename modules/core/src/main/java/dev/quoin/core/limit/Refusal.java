@@ -4,12 +4,14 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.quota.ClientLimit;
 import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.method.EtcdMethods;
 import java.util.List;
 
 /** The reasons for which a rule rejects a request. */
 enum Refusal {
     /** Has exactly etcd's text, by which clients recognize that they may repeat the request later. */
     RATE(""),
+    SIZE(": the transaction has more operations than an operator's limit allows this client in 9 s"),
     BLOCKED(": an operator has blocked this client"),
     WATCHES(": an operator has limited this client's watches"),
     LEASES(": an operator has limited this client's leases");
@@ -25,6 +27,7 @@ enum Refusal {
     }
 
     void fail(Call call) {
-        call.fail(StatusCode.RESOURCE_EXHAUSTED, text);
+        boolean isWatch = call.method().equals(EtcdMethods.WATCH.path());
+        call.fail(isWatch ? StatusCode.UNAVAILABLE : StatusCode.RESOURCE_EXHAUSTED, text);
     }
 }

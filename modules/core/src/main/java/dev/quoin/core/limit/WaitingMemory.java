@@ -1,30 +1,23 @@
 package dev.quoin.core.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.quoin.core.quota.ClientLimit;
 import dev.quoin.core.response.HeapBudget;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the budget for delayed calls among the rules. A rule may reserve only as many bytes as then remain free, so
- * one client cannot use up the budget of the others. A rule's small and large calls count separately, so that its large
- * requests leave space for its errors and its watch requests. Thread-safe.
+ * Divides the budget for delayed calls. An owner, such as a rate, may reserve only as many bytes as then remain free,
+ * so it cannot use up the budget of the others. Thread-safe.
  */
 final class WaitingMemory {
-    private static final int SMALL_BYTES = 4096;
-
     private final HeapBudget budget;
 
     @GuardedBy("this")
-    private final Map<Share, Long> shares = new HashMap<>();
+    private final Map<Object, Long> shares = new HashMap<>();
 
     @GuardedBy("this")
     private long freeBytes;
-
-    private record Share(ClientLimit rule, boolean isSmall) {}
 
     WaitingMemory(HeapBudget budget) {
         this.budget = budget;
@@ -32,30 +25,20 @@ final class WaitingMemory {
     }
 
     /** Returns the task that releases the bytes and must run once, or null if they do not fit. */
-    synchronized @Nullable Runnable tryReserve(List<ClientLimit> rules, long bytes) {
-        List<Share> charged = rules.stream()
-                .map(rule -> new Share(rule, bytes <= SMALL_BYTES))
-                .toList();
-        for (Share share : charged) {
-            if (shares.getOrDefault(share, 0L) + bytes > freeBytes - bytes) {
-                return null;
-            }
-        }
+    synchronized @Nullable Runnable tryReserve(Object owner, long bytes) {
         HeapBudget.Reservation memory = budget.newReservation();
-        if (!memory.tryReserve(bytes)) {
+        if (shares.getOrDefault(owner, 0L) + bytes > freeBytes - bytes || !memory.tryReserve(bytes)) {
             return null;
         }
-        add(charged, bytes);
+        add(owner, bytes);
         return () -> {
             memory.close();
-            add(charged, -bytes);
+            add(owner, -bytes);
         };
     }
 
-    private synchronized void add(List<Share> charged, long bytes) {
+    private synchronized void add(Object owner, long bytes) {
         freeBytes -= bytes;
-        for (Share share : charged) {
-            shares.merge(share, bytes, (held, more) -> held + more == 0 ? null : held + more);
-        }
+        shares.merge(owner, bytes, (held, more) -> held + more == 0 ? null : held + more);
     }
 }

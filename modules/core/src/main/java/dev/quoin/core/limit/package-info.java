@@ -3,7 +3,7 @@
  *
  * <p>A request above a rate is delayed instead of rejected, because most clients follow an error with the next request.
  * Errors are delayed for the same reason. Their code is {@code RESOURCE_EXHAUSTED}, which etcd's Go client passes to
- * the application. After {@code UNAVAILABLE}, it would repeat a read up to 100 times, and reopen a watch forever.
+ * the application. A watch stream ends with {@code UNAVAILABLE}, after which libraries resume as after a restart.
  */
 @NullMarked
 package dev.quoin.core.limit;

@@ -31,13 +31,4 @@ public final class ClientAddresses {
             return null;
         }
     }
-
-    /** Returns a call's remote address without its port, and without the brackets and the zone of IPv6. */
-    static String hostOf(String remoteAddress) {
-        if (!remoteAddress.startsWith("[")) {
-            return remoteAddress.substring(0, Math.max(0, remoteAddress.indexOf(':')));
-        }
-        int zone = remoteAddress.indexOf('%');
-        return remoteAddress.substring(1, Math.max(1, zone < 0 ? remoteAddress.indexOf(']') : zone));
-    }
 }

@@ -7,13 +7,14 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** One rule for a user or an address on this member, with its rates, its counts and its leases. Thread-safe. */
 public final class ClientLimit {
-    /** The rates are guarded by the lock of {@link ClientLimits}. */
-    final Rate reads = new Rate();
+    /** The most releases and logins per second during a block. */
+    private static final long BLOCKED_WRITES_PER_SECOND = 10;
 
-    final Rate writes = new Rate();
     final LongAdder delayed = new LongAdder();
     final LongAdder rejected = new LongAdder();
 
+    private final Rate reads = new Rate();
+    private final Rate writes = new Rate();
     private final AtomicLong watches = new AtomicLong();
     private final GrantedLeases leases = new GrantedLeases();
     private volatile LimitRule rule = LimitRule.getDefaultInstance();
@@ -26,9 +27,19 @@ public final class ClientLimit {
 
     /** Replaces the limits. The user or address must be the same. */
     void rule(LimitRule changed, long now) {
-        reads.reset(changed.getMaxReadsPerSecond(), now);
-        writes.reset(changed.getMaxWritesPerSecond(), now);
+        reads.reset(changed.getMaxReadsPerSecond(), changed.getBlock(), now);
+        long rate = changed.getMaxWritesPerSecond();
+        boolean isCapped = changed.getBlock() && (rate == 0 || rate > BLOCKED_WRITES_PER_SECOND);
+        writes.reset(isCapped ? BLOCKED_WRITES_PER_SECOND : rate, false, now);
         rule = changed;
+    }
+
+    public Rate reads() {
+        return reads;
+    }
+
+    public Rate writes() {
+        return writes;
     }
 
     public GrantedLeases leases() {
@@ -40,9 +51,10 @@ public final class ClientLimit {
         watches.addAndGet(count);
     }
 
-    public boolean allowsAnotherWatch() {
+    /** Returns true if the client has fewer watches than its limit times a factor. */
+    public boolean allowsAnotherWatch(int factor) {
         long max = rule.getMaxWatches();
-        return max == 0 || watches.get() < max;
+        return max == 0 || watches.get() < factor * max;
     }
 
     LimitUsage report() {

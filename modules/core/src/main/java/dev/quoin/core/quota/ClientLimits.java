@@ -7,6 +7,7 @@ import dev.quoin.api.host.Clock;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
 import dev.quoin.api.storage.StorageException;
+import dev.quoin.core.caller.Hosts;
 import dev.quoin.core.store.Event;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
@@ -27,8 +28,7 @@ import org.slf4j.LoggerFactory;
  * The limits of users and addresses that are in force on this member.
  *
  * <p>The apply thread reloads the rules when their keys change, before it responds to the change. A timer drops a rule
- * when it expires, so that calls need not read the wall clock. Any thread may read. One lock guards all rates, so a
- * request is charged to all of its rules or to none. A client without a rule does not take the lock.
+ * when it expires, so that calls need not read the wall clock. Any thread may read.
  */
 public final class ClientLimits implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientLimits.class);
@@ -149,8 +149,12 @@ public final class ClientLimits implements AutoCloseable {
             }
             firstEnd = rule.getExpiresMillis() == 0 ? firstEnd : Math.min(firstEnd, rule.getExpiresMillis());
         }
-        previous.values().forEach(limit -> log("a client limit has ended", limit.rule()));
         active = next;
+        for (ClientLimit ended : previous.values()) {
+            log("a client limit has ended", ended.rule());
+            // The requests that still wait for this rule's rates proceed at once.
+            ended.rule(LimitRule.getDefaultInstance(), clock.nanoTime());
+        }
         if (expiry != null) {
             expiry.cancel();
         }
@@ -185,32 +189,11 @@ public final class ClientLimits implements AutoCloseable {
     public List<ClientLimit> find(String user, String remoteAddress) {
         Active now = active;
         ClientLimit ofUser = now.users.get(user);
-        ClientLimit ofHost = now.hosts.isEmpty() ? null : now.hosts.get(ClientAddresses.hostOf(remoteAddress));
+        ClientLimit ofHost = now.hosts.isEmpty() ? null : now.hosts.get(Hosts.of(remoteAddress));
         if (ofUser == null) {
             return ofHost == null ? List.of() : List.of(ofHost);
         }
         return ofHost == null ? List.of(ofUser) : List.of(ofUser, ofHost);
-    }
-
-    /**
-     * Charges a request to the rates of all of its rules.
-     *
-     * @return its delay in nanoseconds, or -1 if that would exceed {@code maxNanos}; nothing is then charged
-     */
-    public synchronized long reserve(List<ClientLimit> limits, int reads, int writes, long maxNanos) {
-        long now = clock.nanoTime();
-        long wait = 0;
-        for (ClientLimit limit : limits) {
-            wait = Math.max(wait, Math.max(limit.reads.waitNanos(reads, now), limit.writes.waitNanos(writes, now)));
-        }
-        if (wait > maxNanos) {
-            return -1;
-        }
-        for (ClientLimit limit : limits) {
-            limit.reads.take(reads, now);
-            limit.writes.take(writes, now);
-        }
-        return wait;
     }
 
     public void countDelayed(List<ClientLimit> limits) {

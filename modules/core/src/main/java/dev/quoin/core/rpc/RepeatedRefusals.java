@@ -1,6 +1,7 @@
 package dev.quoin.core.rpc;
 
 import dev.quoin.api.host.Clock;
+import dev.quoin.core.caller.Hosts;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
@@ -52,6 +53,6 @@ final class RepeatedRefusals {
     }
 
     private static Attempt attempt(String address, int fingerprint) {
-        return new Attempt(address.substring(0, address.lastIndexOf(':') + 1), fingerprint);
+        return new Attempt(Hosts.of(address), fingerprint);
     }
 }

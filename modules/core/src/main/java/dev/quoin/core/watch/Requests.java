@@ -1,5 +1,6 @@
 package dev.quoin.core.watch;
 
+import dev.quoin.api.host.Agent;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.Store;
@@ -23,6 +24,7 @@ final class Requests {
     private final Progress progress;
     private final WatchRules rules;
     private final HeapLimit.Resource memory;
+    private final DeferredWatches deferred;
 
     Requests(
             Store store,
@@ -34,7 +36,8 @@ final class Requests {
             Responses responses,
             Progress progress,
             WatchRules rules,
-            HeapLimit.Resource memory) {
+            HeapLimit.Resource memory,
+            Agent agent) {
         this.store = store;
         this.ring = ring;
         this.limits = limits;
@@ -45,6 +48,7 @@ final class Requests {
         this.progress = progress;
         this.rules = rules;
         this.memory = memory;
+        this.deferred = new DeferredWatches(agent);
     }
 
     void serve(WatchStream stream, WatchRequest request) {
@@ -59,10 +63,20 @@ final class Requests {
     }
 
     private void create(WatchStream stream, WatchCreateRequest request) {
+        if (deferred.dropsNewWatch(stream)) {
+            return;
+        }
         byte[] key =
                 request.getKey().isEmpty() ? SMALLEST_KEY : request.getKey().toByteArray();
         KeyRange range = KeyRange.of(key, request.getRangeEnd().toByteArray());
         String refusal = refusal(stream, request, range);
+        if (refusal == null) {
+            refusal = exceededLimit(stream, request, range);
+            if (refusal != null && stream.call() instanceof WatchAllowance client && !client.acceptsRefusal()) {
+                deferred.defer(stream, request, refusal);
+                return;
+            }
+        }
         if (refusal != null) {
             responses.refused(stream, store.revision(), refusal);
             return;
@@ -95,6 +109,10 @@ final class Requests {
         if (request.getWatchId() != 0 && stream.watchers.containsKey(request.getWatchId())) {
             return "mvcc: duplicate watch ID provided on the WatchStream";
         }
+        return null;
+    }
+
+    private @Nullable String exceededLimit(WatchStream stream, WatchCreateRequest request, KeyRange range) {
         if (stream.watchers.size() >= limits.maxWatchesPerStream() || watchers.count() >= limits.maxWatches()) {
             return EtcdError.REQUEST_TOO_MANY_REQUESTS.text();
         }

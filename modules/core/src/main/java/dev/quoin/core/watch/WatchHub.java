@@ -131,7 +131,8 @@ public final class WatchHub implements AutoCloseable {
                 responses,
                 progress,
                 rules,
-                heap.register("watches", watchers::heapBytes));
+                heap.register("watches", watchers::heapBytes),
+                agent);
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.response.Resumable;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -91,6 +92,13 @@ final class WatchStream implements CallListener, Resumable {
     /** The revision of the last response to a progress request. */
     long progressRevision;
 
+    /** True while a watch above a limit has no response; see {@link DeferredWatches}. */
+    boolean isDeferring;
+    /** That watch, or null if the stream is about to end. */
+    @Nullable
+    WatchCreateRequest deferred;
+
+    private @Nullable WatchRequest repeated;
     private long nextId;
     private int owed;
 
@@ -212,9 +220,20 @@ final class WatchStream implements CallListener, Resumable {
         return !ended && !gone && !isReserved && isAuthorized() && call.isReady();
     }
 
+    /** Serves a request again, before all others. Called by the hub. */
+    void repeat(WatchRequest request) {
+        repeated = request;
+        signal();
+    }
+
     /** Returns the next request, or null. A malformed request fails the stream. */
     @Nullable
     WatchRequest nextRequest() {
+        WatchRequest again = repeated;
+        if (again != null) {
+            repeated = null;
+            return again;
+        }
         byte[] request = requests.poll();
         if (request == null) {
             return null;

@@ -110,6 +110,16 @@ public final class ApiClient implements AutoCloseable {
                 timeout);
     }
 
+    /** Returns a view of this connection that a member treats as etcd's Go client. */
+    public ApiClient asGoClient() {
+        Metadata metadata = new Metadata();
+        metadata.put(Metadata.Key.of("client-api-version", Metadata.ASCII_STRING_MARSHALLER), "3.7");
+        return new ApiClient(
+                this,
+                ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(metadata)),
+                timeout);
+    }
+
     /** Returns a client that shares this connection and has another deadline for each call. */
     public ApiClient within(Duration deadline) {
         return new ApiClient(this, channel, deadline);

@@ -39,7 +39,7 @@ final class LimitCommands {
 
     static Flag[] limitFlags() {
         return new Flag[] {
-            Flag.number("reads-per-second", 0, "reads and new watches of the client per second"),
+            Flag.number("reads-per-second", 0, "reads, new watches, snapshots and hashes of the client per second"),
             Flag.number("watches", 0, "open watches of the client"),
             Flag.number("leases", 0, "leases that the client is granted from now on, and still holds"),
             Flag.bool("block", "reject the client's requests, and end its watches and lease renewals"),

@@ -125,7 +125,10 @@ class HeapLimitTest {
         start();
         RecordedCall first = watch(BUDGET / 3);
         assertThat(cancelReason(first)).isEmpty();
-        assertThat(cancelReason(watch(BUDGET / 3))).isEqualTo(refusal("watches"));
+        RecordedCall refused = watch(BUDGET / 3);
+        assertThat(refused.messages()).isEmpty();
+        assertThat(refused.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(refused.text()).isEqualTo(refusal("watches"));
         first.cancel();
         assertThat(cancelReason(watch(BUDGET / 3))).isEmpty();
     }

@@ -7,10 +7,13 @@ import com.google.protobuf.TextFormat;
 import dev.quoin.api.transport.ApiMethod;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +30,13 @@ final class ApiCaller {
         this.fixture = fixture;
         this.address = address;
         this.headers = headers;
+    }
+
+    /** Returns this client as etcd's Go client, which a header identifies. */
+    ApiCaller asGoClient() {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("client-api-version", "3.7");
+        return new ApiCaller(fixture, address, all);
     }
 
     ApiCaller logIn(String user) throws InvalidProtocolBufferException {
@@ -53,6 +63,17 @@ final class ApiCaller {
 
     RecordedCall begin(EtcdMethods method, String request) {
         return begin(method, request, call -> call);
+    }
+
+    /** Begins a call that has a deadline, unless it is a stream. */
+    RecordedCall begin(EtcdMethods method, String request, Duration timeout) {
+        long deadline = fixture.host.clock().nanoTime() + timeout.toNanos();
+        return begin(method, request, call -> new ForwardedCall(call) {
+            @Override
+            public long deadlineNanos() {
+                return deadline;
+            }
+        });
     }
 
     List<RecordedCall> begin(int count, EtcdMethods method, String request) {

@@ -5,18 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.PutResponse;
 import dev.quoin.protocol.rpc.RangeResponse;
 import dev.quoin.protocol.rpc.WatchResponse;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a limited client slows down without losing its watches or blocking others, in virtual time. */
 class LimitedClientProgressTest {
@@ -37,17 +38,49 @@ class LimitedClientProgressTest {
         fixture.close();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"max_watches: 5", "max_reads_per_second: 2"})
-    void resumesWatchesPromptlyAndSlowsDownLoops(String limits) {
-        limit(limits);
-        RecordedCall stream = limited.begin(EtcdMethods.WATCH, RESUME);
+    @Test
+    void goClientLearnsSoonWhichWatchesItCannotResumeAndSlowsDownInALoop() {
+        limit("max_watches: 5");
+        RecordedCall stream = limited.asGoClient().begin(EtcdMethods.WATCH, RESUME);
         fixture.run("the first response", () -> !stream.messages().isEmpty());
 
         assertThat(createWatches(stream, 100, RESUME)).isLessThan(Duration.ofSeconds(5));
         assertThat(createWatches(stream, 20, WATCH)).isGreaterThan(Duration.ofSeconds(8));
+    }
+
+    @Test
+    void watchOfAnotherLibraryWaitsUntilItFits() throws Exception {
+        limit("max_watches: 1");
+        RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
+        limited.send(stream, WATCH);
         pass(Duration.ofSeconds(30));
-        assertThat(createWatches(stream, 20, RESUME)).isGreaterThan(Duration.ofSeconds(8));
+        other.response(EtcdMethods.KV_PUT, KEY);
+        pass(Duration.ofSeconds(1));
+        assertThat(stream.messages()).hasSize(2);
+        assertThat(lastResponse(stream).getEventsCount()).isOne();
+
+        limited.send(stream, "cancel_request { watch_id: 0 }");
+        fixture.run("the watch responds", () -> stream.messages().size() == 4);
+
+        assertThat(lastResponse(stream).getCreated()).isTrue();
+        assertThat(lastResponse(stream).getCanceled()).isFalse();
+    }
+
+    @Test
+    void streamOfAnotherLibraryEndsIfItsWatchCannotWait() {
+        limit("max_watches: 1");
+        RecordedCall shared = limited.begin(EtcdMethods.WATCH, WATCH);
+        pass(Duration.ofSeconds(1));
+        RecordedCall empty = limited.begin(EtcdMethods.WATCH, WATCH);
+        fixture.run("the stream without watches ends", empty::isEnded);
+        limited.send(shared, WATCH);
+        pass(Duration.ofSeconds(10));
+        limited.send(shared, WATCH);
+        fixture.run("the stream with two unanswered watches ends", shared::isEnded);
+
+        assertThat(List.of(empty.status(), shared.status())).containsOnly(StatusCode.UNAVAILABLE);
+        assertThat(empty.messages()).isEmpty();
+        assertThat(shared.messages()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -72,14 +105,27 @@ class LimitedClientProgressTest {
 
     @Test
     void candidateCanWaitForItsPredecessorAboveTheLimits() throws Exception {
+        other.response(EtcdMethods.LEASE_GRANT, "ID: 1 TTL: 600");
+        long leasedAt = PutResponse.parseFrom(other.response(EtcdMethods.KV_PUT, "key: 'e/1' lease: 1"))
+                .getHeader()
+                .getRevision();
+        other.response(EtcdMethods.KV_DELETE_RANGE, "key: 'e/1'");
         limit("max_watches: 1 max_reads_per_second: 1");
-        RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
+        RecordedCall stream = limited.asGoClient().begin(EtcdMethods.WATCH, WATCH);
         limited.begin(20, EtcdMethods.KV_RANGE, KEY);
 
         assertThat(limited.call(EtcdMethods.KV_RANGE, READ_PREDECESSOR)).isEqualTo(OK);
         createWatches(stream, 1, "create_request { key: 'e/694d7a1b2c3d4e05' start_revision: 1 }");
-        assertThat(WatchResponse.parseFrom(stream.messages().getLast()).getCanceled())
-                .isFalse();
+        assertThat(lastResponse(stream).getCanceled())
+                .as("a key without a lease")
+                .isTrue();
+        String predecessor = "create_request { key: 'e/1' filters: [NOPUT, NODELETE] start_revision: " + leasedAt + "}";
+        createWatches(stream, 1, predecessor);
+        assertThat(lastResponse(stream).getCanceled()).isFalse();
+        createWatches(stream, 1, predecessor);
+        assertThat(lastResponse(stream).getCanceled())
+                .as("above twice the limit")
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -88,6 +134,12 @@ class LimitedClientProgressTest {
             ELECTION_RESIGN | leader { name: 'l' key: 'l/1' rev: 2 lease: 1 }                                 | true
             KV_DELETE_RANGE | key: 'l/1'                                                                      | true
             KV_TXN          | success { request_delete_range { key: 'l/1' } }                                 | true
+            LEASE_REVOKE    | ID: 1                                                                           | true
+            KV_TXN          | compare { key: 'l/1' target: VALUE } success { request_delete_range { key: 'l/1' } } | true
+            KV_TXN          | compare { key: 'k' target: VALUE } success { request_delete_range { key: 'l/1' } } | false
+            LEASE_REVOKE    | ID: 2                                                                           | false
+            KV_DELETE_RANGE | key: 'l/1' prev_kv: true                                                        | false
+            KV_DELETE_RANGE | key: 'unleased/1'                                                               | false
             LOCK_UNLOCK     | key: 'k'                                                                        | false
             KV_DELETE_RANGE | key: 'jobs/1799418000000'                                                       | false
             KV_DELETE_RANGE | key: 'l/1' range_end: 'z'                                                       | false
@@ -108,6 +160,7 @@ class LimitedClientProgressTest {
     @Test
     void blockAdmitsAReleaseThatWasWaiting() {
         limited.response(EtcdMethods.LEASE_GRANT, "ID: 1 TTL: 600");
+        limited.response(EtcdMethods.KV_PUT, "key: 'l/1' lease: 1");
         limit("max_writes_per_second: 1");
         limited.begin(3, EtcdMethods.KV_PUT, KEY);
         RecordedCall release = limited.begin(EtcdMethods.KV_DELETE_RANGE, "key: 'l/1'");
@@ -119,27 +172,20 @@ class LimitedClientProgressTest {
     }
 
     @Test
-    void blockedCandidateResumesOnlyTheWatchOfItsPredecessor() throws Exception {
+    void blockedCandidateGetsNoDataAndContinuesAfterTheBlock() {
         String predecessor = "create_request { key: 'e/694d7a1b2c3d4e05' start_revision: 1 }";
-        RecordedCall first = limited.begin(EtcdMethods.WATCH, predecessor);
+        RecordedCall first = limited.asGoClient().begin(EtcdMethods.WATCH, predecessor);
         pass(Duration.ofSeconds(1));
         other.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.7' block: true } duration_millis: 60000");
-        fixture.run("the stream ends", first::isEnded);
-        assertThat(first.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        RecordedCall second = limited.asGoClient().begin(EtcdMethods.WATCH, predecessor);
+        RecordedCall read = limited.begin(EtcdMethods.KV_RANGE, READ_PREDECESSOR);
+        pass(Duration.ofSeconds(59));
 
-        RecordedCall stream = limited.begin(EtcdMethods.WATCH, predecessor);
-        fixture.run("the watch responds", () -> !stream.messages().isEmpty());
-        assertThat(lastResponse(stream).getCanceled()).isFalse();
-        assertThat(createWatches(stream, 100, RESUME)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(5));
-        assertThat(createWatches(stream, 5, WATCH)).isGreaterThan(Duration.ofSeconds(4));
-        assertThat(lastResponse(stream).getCancelReason()).contains(BLOCKED);
-        assertThat(limited.call(EtcdMethods.KV_RANGE, READ_PREDECESSOR)).isEqualTo(OK);
-
-        other.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.9' block: true }");
-        pass(Duration.ofSeconds(60));
-        assertThat(stream.isEnded()).isFalse();
-        createWatches(stream, 1, WATCH);
-        assertThat(lastResponse(stream).getCanceled()).isFalse();
+        assertThat(List.of(first.status(), second.status())).containsOnly(StatusCode.UNAVAILABLE);
+        assertThat(second.messages()).isEmpty();
+        assertThat(read.isEnded()).isFalse();
+        pass(Duration.ofSeconds(2));
+        assertThat(read.isOk()).isTrue();
     }
 
     private static WatchResponse lastResponse(RecordedCall stream) throws Exception {
@@ -149,17 +195,26 @@ class LimitedClientProgressTest {
     @Test
     void sequentialClientSlowsDownAfterALargeTransaction() {
         limit("max_writes_per_second: 5");
-        String puts = String.join(
-                " ",
-                IntStream.range(0, 128)
-                        .mapToObj(i -> "success { request_put { key: 'k" + i + "' } }")
-                        .toList());
 
         assertThat(List.of(
-                        limited.call(EtcdMethods.KV_TXN, puts),
-                        limited.call(EtcdMethods.KV_TXN, puts),
+                        limited.call(EtcdMethods.KV_TXN, puts(25)),
+                        limited.call(EtcdMethods.KV_TXN, puts(25)),
                         limited.call(EtcdMethods.KV_PUT, KEY)))
                 .containsOnly(OK);
+    }
+
+    @Test
+    void rejectsATransactionThatWouldExceedTwiceTheRate() {
+        limit("max_writes_per_second: 5");
+
+        assertThat(limited.call(EtcdMethods.KV_TXN, puts(46))).contains("more operations than an operator's limit");
+        assertThat(limited.call(EtcdMethods.KV_TXN, puts(45))).isEqualTo(OK);
+    }
+
+    private static String puts(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "success { request_put { key: 'k" + i + "' } }")
+                .collect(Collectors.joining(" "));
     }
 
     @Test

@@ -265,7 +265,7 @@ class FullAccountsIT {
     }
 
     private static void fillWatches(ApiClient client) {
-        ApiStream stream = client.open(EtcdMethods.WATCH);
+        ApiStream stream = client.asGoClient().open(EtcdMethods.WATCH);
         String refusal = "";
         for (int i = 0; i < 10_000 && refusal.isEmpty(); i++) {
             String key = i + "w".repeat(50_000);

@@ -136,7 +136,8 @@ final class Calls implements AutoCloseable {
 
     ApiStream open(EtcdMethods method) {
         called.add(method);
-        return client.open(method);
+        // Only Go's client gets a response for each watch above a limit.
+        return (method == EtcdMethods.WATCH ? client.asGoClient() : client).open(method);
     }
 
     /** Opens a stream, and sends its only request. */

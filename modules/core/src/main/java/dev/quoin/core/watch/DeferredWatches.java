@@ -1,0 +1,51 @@
+package dev.quoin.core.watch;
+
+import dev.quoin.api.host.Agent;
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.protocol.rpc.WatchCreateRequest;
+import dev.quoin.protocol.rpc.WatchRequest;
+
+/**
+ * Handles the watches that exceed a limit, for clients other than Go's. Those cannot recover from a response that
+ * cancels a new watch: python-etcd3 takes it for a success, jetcd neither retries nor closes its watcher, and Node's
+ * etcd3 never creates another watch. Used by the hub.
+ *
+ * <p>A stream without watches ends with {@code UNAVAILABLE}, which all libraries handle like a restart. On a stream
+ * with watches, the new one waits until it fits, so that the others continue. If the client sends a further watch
+ * meanwhile, that stream ends too: python-etcd3 does so after a timeout, and would take the late response for that of
+ * the further watch.
+ */
+final class DeferredWatches {
+    /** Also delays the end of a stream, so that a client that reopens it at once causes little load. */
+    private static final long RETRY_NANOS = 1_000_000_000L;
+    /** A deferred request is in no heap account. */
+    private static final int MAX_BYTES = 1024;
+
+    private final Agent agent;
+
+    DeferredWatches(Agent agent) {
+        this.agent = agent;
+    }
+
+    void defer(WatchStream stream, WatchCreateRequest request, String reason) {
+        stream.isDeferring = true;
+        stream.deferred = stream.watchers.isEmpty() || request.getSerializedSize() > MAX_BYTES ? null : request;
+        agent.schedule(RETRY_NANOS, () -> {
+            WatchCreateRequest deferred = stream.deferred;
+            if (deferred == null) {
+                stream.fail(StatusCode.UNAVAILABLE, reason);
+            } else {
+                stream.isDeferring = false;
+                stream.deferred = null;
+                stream.repeat(
+                        WatchRequest.newBuilder().setCreateRequest(deferred).build());
+            }
+        });
+    }
+
+    /** Returns true if a new watch must be dropped, because an earlier one has no response. The stream then ends. */
+    boolean dropsNewWatch(WatchStream stream) {
+        stream.deferred = null;
+        return stream.isDeferring;
+    }
+}
