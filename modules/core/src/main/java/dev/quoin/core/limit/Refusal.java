@@ -1,10 +1,9 @@
 package dev.quoin.core.limit;
 
 import dev.quoin.api.transport.Call;
-import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.quota.ClientLimit;
+import dev.quoin.core.response.LimitCodes;
 import dev.quoin.protocol.error.EtcdError;
-import dev.quoin.protocol.method.EtcdMethods;
 import java.util.List;
 
 /** The reasons for which a rule rejects a request. */
@@ -27,7 +26,6 @@ enum Refusal {
     }
 
     void fail(Call call) {
-        boolean isWatch = call.method().equals(EtcdMethods.WATCH.path());
-        call.fail(isWatch ? StatusCode.UNAVAILABLE : StatusCode.RESOURCE_EXHAUSTED, text);
+        call.fail(LimitCodes.of(call), text);
     }
 }

@@ -1,7 +1,7 @@
 package dev.quoin.core.watch;
 
 import dev.quoin.api.host.Agent;
-import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.response.LimitCodes;
 import dev.quoin.protocol.rpc.WatchCreateRequest;
 import dev.quoin.protocol.rpc.WatchRequest;
 
@@ -10,10 +10,9 @@ import dev.quoin.protocol.rpc.WatchRequest;
  * cancels a new watch: python-etcd3 takes it for a success, jetcd neither retries nor closes its watcher, and Node's
  * etcd3 never creates another watch. Used by the hub.
  *
- * <p>A stream without watches ends with {@code UNAVAILABLE}, which all libraries handle like a restart. On a stream
- * with watches, the new one waits until it fits, so that the others continue. If the client sends a further watch
- * meanwhile, that stream ends too: python-etcd3 does so after a timeout, and would take the late response for that of
- * the further watch.
+ * <p>A stream without watches ends with an error, after which the client tries again. On a stream with watches, the new
+ * one waits until it fits, so that the others continue. If the client sends a further watch meanwhile, that stream ends
+ * too: python-etcd3 does so after a timeout, and would take the late response for that of the further watch.
  */
 final class DeferredWatches {
     /** Also delays the end of a stream, so that a client that reopens it at once causes little load. */
@@ -33,7 +32,7 @@ final class DeferredWatches {
         agent.schedule(RETRY_NANOS, () -> {
             WatchCreateRequest deferred = stream.deferred;
             if (deferred == null) {
-                stream.fail(StatusCode.UNAVAILABLE, reason);
+                stream.fail(LimitCodes.of(stream.call()), reason);
             } else {
                 stream.isDeferring = false;
                 stream.deferred = null;

@@ -213,6 +213,25 @@ class ClientLimitTest {
                 .isOne();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "grpc-go/1.71.1,                       UNAVAILABLE,         RESOURCE_EXHAUSTED",
+        "grpc-java-netty/1.70.0,               UNAVAILABLE,         RESOURCE_EXHAUSTED",
+        "grpc-python/1.70.0 grpc-c/45.0.0,     RESOURCE_EXHAUSTED,  RESOURCE_EXHAUSTED",
+        "grpc-node-js/1.12.0,                  FAILED_PRECONDITION, FAILED_PRECONDITION"
+    })
+    void blockUsesCodesThatTheLibraryRecoversFrom(String agent, StatusCode watchCode, StatusCode getCode) {
+        limit("block: true");
+        ApiCaller client = new ApiCaller(fixture, "10.0.0.7:4000", Map.of("user-agent", agent));
+
+        RecordedCall watch = client.begin(EtcdMethods.WATCH, WATCH);
+        RecordedCall get = client.begin(EtcdMethods.KV_RANGE, GET);
+        pass(Duration.ofSeconds(2));
+
+        assertThat(watch.status()).isEqualTo(watchCode);
+        assertThat(get.status()).isEqualTo(getCode);
+    }
+
     @Test
     void blockThatReplacesARateEndsOpenWatches() {
         limit("max_writes_per_second: 1");
