@@ -42,7 +42,7 @@ func timedCases() (cases []timedCase) {
 		}
 		for _, s := range scenarios {
 			cases = append(cases, timedCase{s, store, "grpc"})
-			if s.name != "list-stream" {
+			if s.name != "list-stream" && s.name != "login-storm" {
 				cases = append(cases, timedCase{s, store, "json"})
 			}
 		}
@@ -71,6 +71,7 @@ var smallScenarios = []timedScenario{
 	{"membership", 20, membership},
 	{"users-and-roles", 10, usersAndRoles},
 	{"login", 3, login},
+	{"login-storm", 500, concurrently(loginStorm)},
 	{"compact", 1, compact},
 }
 
@@ -247,6 +248,27 @@ func electAmongCandidates(c *crowd) {
 	c.send("Resign", same(&election.ResignRequest{Leader: won.Leader}))
 	for _, lease := range []int64{own, others} {
 		c.admin("LeaseRevoke", &pb.LeaseRevokeRequest{ID: lease}, nil)
+	}
+}
+
+// loginStorm logs in all clients at once as 10 users. The users are new, so no member remembers their passwords.
+func loginStorm(c *crowd) {
+	const users = 10
+	name := func(i int) string { return fmt.Sprint("storm-", i%users) }
+	for i := range users {
+		c.admin("UserAdd", &pb.AuthUserAddRequest{Name: name(i), Password: password, Options: &authpb.UserAddOptions{}}, nil)
+	}
+	c.enableAuth(bcrypt.MinCost)
+	ask(c, "Authenticate", func(i int) proto.Message { return &pb.AuthenticateRequest{Name: name(i), Password: password} },
+		func(_ int, r *pb.AuthenticateResponse) bool { return r.Token != "" })
+	root := &pb.AuthenticateResponse{}
+	c.admin("Authenticate", &pb.AuthenticateRequest{Name: "root", Password: password}, root)
+	c.member.admin.token = root.Token
+	c.admin("AuthDisable", &pb.AuthDisableRequest{}, nil)
+	c.member.admin.token = ""
+	c.admin("UserDelete", &pb.AuthUserDeleteRequest{Name: "root"}, nil)
+	for i := range users {
+		c.admin("UserDelete", &pb.AuthUserDeleteRequest{Name: name(i)}, nil)
 	}
 }
 
