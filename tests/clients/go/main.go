@@ -36,6 +36,10 @@ var parts = []part{
 }
 
 func main() {
+	if os.Args[1] == "application" {
+		application(os.Args[2], os.Args[3], os.Args[4], os.Args[5])
+		return
+	}
 	failed := false
 	for _, p := range parts {
 		if err := one(p, os.Args[1]); errors.Is(err, errNotServed) {

@@ -1,5 +1,7 @@
 package dev.quoin.tests.compat.clients;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.quoin.tests.harness.Command;
 import dev.quoin.tests.harness.CommandResult;
 import java.io.IOException;
@@ -26,6 +28,16 @@ enum ForeignClient {
             List.of("node", "npm"),
             List.of(List.of("npm", "install", "--no-audit", "--no-fund", "--ignore-scripts")),
             List.of("node", "main.js")),
+    JAVA(
+            List.of(),
+            List.of(List.of(
+                    Path.of("../../mvnw").toAbsolutePath().toString(),
+                    "--quiet",
+                    "--file=" + Path.of("../clients/java/pom.xml").toAbsolutePath(),
+                    "dependency:copy-dependencies",
+                    "-DincludeScope=runtime",
+                    "-DoutputDirectory=" + Path.of("target/clients/java/lib").toAbsolutePath())),
+            List.of()),
     RUST(
             List.of("cargo", "protoc"),
             List.of(List.of("cargo", "build", "--quiet", "--target-dir", "target")),
@@ -33,6 +45,8 @@ enum ForeignClient {
 
     private static final Duration BUILD = Duration.ofMinutes(15);
     private static final Duration RUN = Duration.ofMinutes(5);
+    private static final String JAVA_COMMAND =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final Path BUILDS = Path.of("target/clients").toAbsolutePath();
 
     private final List<String> tools;
@@ -45,6 +59,31 @@ enum ForeignClient {
         this.run = run;
     }
 
+    /** Returns the command that runs the program for {@link LimitedClientsIT} in its directory. */
+    ProcessBuilder application(List<String> arguments) {
+        List<String> words = new ArrayList<>(
+                switch (this) {
+                    case GO -> List.of("./client", "application");
+                    case PYTHON -> List.of("venv/bin/python", "application.py");
+                    case NODE -> List.of("node", "application.js");
+                    case JAVA -> List.of(JAVA_COMMAND, "-XX:TieredStopAtLevel=1", "-cp", "lib/*", "Application.java");
+                    case RUST -> throw new UnsupportedOperationException("no application uses Rust's client");
+                });
+        words.addAll(0, List.of("env", "-C", folder().toString()));
+        words.addAll(arguments);
+        return new ProcessBuilder(words);
+    }
+
+    /** Skips the test unless this client is selected and its tools are installed, and then builds it. */
+    void buildOrSkip() {
+        String chosen = System.getProperty("quoin.clients", "");
+        assumeTrue(
+                List.of(chosen.split(",")).contains(language()),
+                "not chosen: add " + language() + " to -Dquoin.clients=");
+        assumeTrue(missing().isEmpty(), () -> "not on PATH: " + missing().orElseThrow());
+        build();
+    }
+
     private String language() {
         return name().toLowerCase(java.util.Locale.ROOT);
     }
@@ -54,7 +93,7 @@ enum ForeignClient {
     }
 
     /** Returns the first required tool that is not on {@code PATH}. */
-    Optional<String> missing() {
+    private Optional<String> missing() {
         return tools.stream()
                 .filter(tool -> Stream.of(
                                 System.getenv().getOrDefault("PATH", "").split(":"))
@@ -63,7 +102,7 @@ enum ForeignClient {
     }
 
     /** Builds the program, downloading dependencies from the package registries configured on this machine. */
-    void build() {
+    private void build() {
         Path sources = Path.of("../clients", language());
         new Command(List.of("cp", "-r", sources.toAbsolutePath().normalize() + "/.", created(folder()) + "/"))
                 .run("", BUILD)

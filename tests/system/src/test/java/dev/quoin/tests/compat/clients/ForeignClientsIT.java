@@ -1,14 +1,12 @@
 package dev.quoin.tests.compat.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quoin.tests.harness.CommandResult;
 import dev.quoin.tests.harness.Node;
 import dev.quoin.tests.harness.NodeSpec;
 import dev.quoin.tests.harness.ServerProgram;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,21 +18,14 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ForeignClientsIT {
 
-    private static final List<String> CHOSEN =
-            List.of(System.getProperty("quoin.clients", "").split(","));
-
     @TempDir
     Path folder;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "JAVA", mode = EnumSource.Mode.EXCLUDE) // JetcdTest covers jetcd.
     void clientProgramPasses(ForeignClient client) {
         String name = client.name().toLowerCase(Locale.ROOT);
-        assumeTrue(CHOSEN.contains(name), "not chosen: add " + name + " to -Dquoin.clients=");
-        assumeTrue(
-                client.missing().isEmpty(),
-                () -> "not on PATH: " + client.missing().orElseThrow());
-        client.build();
+        client.buildOrSkip();
         try (Node node =
                 NodeSpec.of(ServerProgram.underTest(), folder.resolve("data")).start()) {
             CommandResult result = client.run(node.ports().clientEndpoint());
