@@ -34,6 +34,7 @@ public final class CostJournal implements AutoCloseable {
     private final ProcessFile process;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile boolean isLoaded;
+    private volatile boolean isClosed;
     private volatile @Nullable Crash crash;
 
     /** True after a failure has been logged. The agent owns it. */
@@ -65,7 +66,12 @@ public final class CostJournal implements AutoCloseable {
     }
 
     void save(CostSlot minute) {
-        agent.offer(() -> attempt(() -> costs.save(minute)));
+        agent.offer(() -> {
+            // After the close, the directory may be deleted, or belong to the next member in this process.
+            if (!isClosed) {
+                attempt(() -> costs.save(minute));
+            }
+        });
     }
 
     /** Records a clean stop, unless a fatal error has been recorded. */
@@ -123,6 +129,7 @@ public final class CostJournal implements AutoCloseable {
     /** Makes the agent end itself, because joining it would wait for the disk. */
     @Override
     public void close() {
+        isClosed = true;
         agent.schedule(0, agent::close);
     }
 }
