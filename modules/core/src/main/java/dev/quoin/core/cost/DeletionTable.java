@@ -43,6 +43,10 @@ final class DeletionTable implements DeletionListener {
     @GuardedBy("this")
     private List<KeyDeletion> counted = List.of();
 
+    /** True from the start of a count until its result is known. */
+    @GuardedBy("this")
+    private boolean isCounting;
+
     private record Sample(long nanoTime, long revision) {}
 
     /** Records the store's current revision. Must be called every few seconds. */
@@ -74,15 +78,14 @@ final class DeletionTable implements DeletionListener {
     /** Counts the keys of the prefixes with the most deletions. Blocks on the store. */
     void count(StoreView view, LeaseOwners owners) {
         Map<KeyDeletion, Long> leases = new LinkedHashMap<>();
-        DeletionGroups groups;
         synchronized (this) {
             if (revision.firstRevision() <= view.revision()) {
                 finishRevision();
             }
-            groups = minute;
-            groups.add(uncounted);
+            isCounting = true;
+            minute.add(uncounted);
             uncounted = new DeletionGroups();
-            groups.largest().forEach(keys -> leases.put(keys.describe().build(), keys.firstLease()));
+            minute.largest().forEach(keys -> leases.put(keys.describe().build(), keys.firstLease()));
         }
         List<KeyDeletion> result = leases.entrySet().stream()
                 .filter(group -> group.getKey().getFirstRevision() <= view.revision())
@@ -95,9 +98,8 @@ final class DeletionTable implements DeletionListener {
                 })
                 .toList();
         synchronized (this) {
-            if (minute == groups) {
-                counted = result;
-            }
+            counted = result;
+            isCounting = false;
         }
     }
 
@@ -111,8 +113,14 @@ final class DeletionTable implements DeletionListener {
         return deletion.build();
     }
 
-    /** Returns the result of the last count, and begins the next minute if {@code endsMinute} is true. */
+    /**
+     * Returns the result of the last count, and begins the next minute if {@code endsMinute} is true. If the count is
+     * late, as after a huge deletion, the next minute takes over all deletions.
+     */
     synchronized List<KeyDeletion> read(boolean endsMinute) {
+        if (endsMinute && isCounting) {
+            return List.of();
+        }
         List<KeyDeletion> result = counted;
         if (endsMinute) {
             minute = new DeletionGroups();

@@ -42,6 +42,7 @@ public final class MinuteVitals {
                 .setLeaderId(status.leaderId())
                 .setTerm(status.term())
                 .setRevision(context.store().revision())
+                .setCompactedRevision(context.store().compacted())
                 .setStoreBytes(context.store().inUseBytes())
                 .setQuotaBytes(quotaBytes.getAsLong())
                 .addAllDeletions(deletions.read(endsMinute));

@@ -42,6 +42,7 @@ public final class RequestShape {
     private boolean deletes;
     private boolean hasRangeEnd;
     private int writes;
+    private int reads;
 
     // The position of the message that has the main key, and the numbers of its fields.
     private int from;
@@ -58,6 +59,7 @@ public final class RequestShape {
         deletes = method == EtcdMethods.KV_DELETE_RANGE;
         keyField = NO_FIELD;
         writes = 0;
+        reads = 0;
         try {
             switch (method) {
                 case KV_PUT -> choose(request.position(), request.limit(), KEY, NO_FIELD);
@@ -159,14 +161,17 @@ public final class RequestShape {
                 txn(request, operation.from(), operation.to(), depth + 1, weights);
             }
         } else if (isPut || isDeletion) {
-            writes++;
+            writes += weights == null ? 1 : 0;
             choose(operation.from(), operation.to(), KEY, isPut ? NO_FIELD : RANGE_END);
             if (weights != null) {
                 readKey(request);
                 weights.add(key, prefixLength, hasRangeEnd ? RANGE_DELETION_BYTES : to - from);
             }
-        } else if (keyField == NO_FIELD) {
-            choose(operation.from(), operation.to(), KEY, RANGE_END);
+        } else {
+            reads += weights == null ? 1 : 0;
+            if (keyField == NO_FIELD) {
+                choose(operation.from(), operation.to(), KEY, RANGE_END);
+            }
         }
         puts |= isPut;
         deletes |= isDeletion;
@@ -206,6 +211,16 @@ public final class RequestShape {
     /** Returns the user that a login names, whether or not the password is right, or null for another request. */
     public @Nullable String loginName() {
         return loginName;
+    }
+
+    /** Returns the number of puts and deletions in a transaction, or 0 for another request. */
+    public int txnWrites() {
+        return writes;
+    }
+
+    /** Returns the number of ranges in a transaction, or 0 for another request. */
+    public int txnReads() {
+        return reads;
     }
 
     /** Returns true if the request may put keys. */

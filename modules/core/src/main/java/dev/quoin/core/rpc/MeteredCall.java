@@ -28,6 +28,8 @@ final class MeteredCall extends ForwardedCall implements Expense {
     private final int prefixLength;
     private final boolean puts;
     private final boolean deletes;
+    private final int txnWrites;
+    private final int txnReads;
     private final int requestBytes;
     private final @Nullable CallObserver observer;
     private final long begun;
@@ -58,6 +60,8 @@ final class MeteredCall extends ForwardedCall implements Expense {
         this.prefixLength = shape.prefixLength();
         this.puts = shape.puts();
         this.deletes = shape.deletes();
+        this.txnWrites = shape.txnWrites();
+        this.txnReads = shape.txnReads();
         this.requestBytes = requestBytes;
         this.user = shape.loginName();
         this.begun = meters.clock.nanoTime();
@@ -206,6 +210,8 @@ final class MeteredCall extends ForwardedCall implements Expense {
         tally.add(Measure.RESPONSE_BYTES, responseBytes);
         tally.add(Measure.WRITTEN_BYTES, puts && !hasFailed ? requestBytes : 0);
         tally.add(Measure.EXAMINED_KEYS, examinedKeys);
+        tally.add(Measure.TXN_WRITES, txnWrites);
+        tally.add(Measure.TXN_READS, txnReads);
         if (deletedKeys > 0) {
             tally.addDeleted(deletedKeys, deleteRevision);
         }

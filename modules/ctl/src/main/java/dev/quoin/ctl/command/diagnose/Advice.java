@@ -6,11 +6,11 @@ import dev.quoin.cli.text.Raw;
 import dev.quoin.ctl.text.Bytes;
 import dev.quoin.protocol.cost.CostRow;
 import dev.quoin.protocol.quota.LimitRule;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the commands that findings suggest. Each one is safe to run as printed. */
 final class Advice {
     private static final long LIMIT_SECONDS = 900;
+    private static final long RECENT_MILLIS = 15 * Slice.MINUTE_MILLIS;
 
     /** A limit is this multiple of the normal load, and at least this share of the flood. */
     private static final double HEADROOM = 2;
@@ -32,9 +33,8 @@ final class Advice {
             .map(ByteString::copyFromUtf8)
             .toList();
 
-    /** The methods that count against a rate, besides the writes. */
-    private static final Set<String> LIMITED_READS = Set.of(
-            "Range", "RangeStream", "Txn", "Watch", "LeaseTimeToLive", "LeaseLeases", "Snapshot", "Hash", "HashKV");
+    /** Every API server renews a key in this directory, whatever its root is. */
+    private static final ByteString API_SERVER_LEASES = ByteString.copyFromUtf8("/masterleases/");
 
     private final Timeline timeline;
     private final @Nullable List<LimitRule> rules;
@@ -67,96 +67,102 @@ final class Advice {
      * Returns a temporary limit for a flood, or another step if every limit would also hold back innocent clients.
      *
      * @param flood rows of one method
-     * @param calm the minutes that show the normal load
      */
-    String slowDown(Slice slice, Rows flood, List<Slice> calm) {
-        CostRow first = flood.heaviest(row -> row, Work::seconds).list().getFirst();
+    String slowDown(Slice slice, Rows flood, Baseline baseline) {
         Party party = Party.of(flood, Work::seconds);
-        boolean isWrite = Work.isWrite(first);
+        boolean isWrite = flood.where(Work::isWrite).work() >= flood.work() / 2;
+        ToDoubleFunction<CostRow> operations = row -> Work.operations(row, isWrite);
         Predicate<CostRow> ofUser = row -> row.getUser().equals(party.user());
         Predicate<CostRow> ofAddress = row -> row.getClient().equals(party.address());
+        Rows recent = recentRows();
         // An API server carries the requests of a whole Kubernetes cluster.
-        if (!slice.rows()
-                .where(party.user().isEmpty() ? ofUser.and(ofAddress) : ofUser)
-                .where(row -> isKubernetes(row.getPrefix()))
-                .isEmpty()) {
-            return "Find the Kubernetes client in the API server's audit log, and slow it with "
-                    + (isWrite ? "a ResourceQuota or " : "")
-                    + "API Priority and Fairness. Do not limit the API server.";
+        if (isKubernetes(flood.mainPrefix(Work::seconds))
+                || !recent.where(party.user().isEmpty() ? ofUser.and(ofAddress) : ofUser)
+                        .where(row ->
+                                isKubernetes(row.getPrefix()) || row.getPrefix().endsWith(API_SERVER_LEASES))
+                        .isEmpty()) {
+            return "If an API server sends these calls, do not limit it. Find its client in the audit log, and use "
+                    + (isWrite ? "a ResourceQuota or " : "") + "API Priority and Fairness.";
         }
         List<LimitRule> existing = rules;
-        if (existing == null || !(isWrite || LIMITED_READS.contains(first.getMethod()))) {
+        if (existing == null || baseline.recent().isEmpty() || flood.sum(operations) == 0) {
             return top(slice);
         }
         LimitRule.Builder target = LimitRule.newBuilder();
         Predicate<CostRow> affected;
         // Anyone can name a user in a login, so only an address's rate slows logins.
-        if (!first.getMethod().equals(Work.LOGIN)
-                && isLimitable(party.user())
-                && floodsEverywhere(slice, flood, ofUser)) {
+        boolean isLogin = flood.list().getFirst().getMethod().equals(Work.LOGIN);
+        if (!isLogin && isOwnName(party.user()) && floodsEverywhere(flood, recent.where(ofUser), baseline)) {
             target.setUser(party.user());
             affected = ofUser;
-        } else if (IP_ADDRESS.matcher(party.address()).matches() && hasNoOtherUser(party)) {
+        } else if (IP_ADDRESS.matcher(party.address()).matches()
+                && isOwnAddress(party, recent.where(ofAddress), baseline)) {
             target.setClient(party.address());
             affected = ofAddress;
         } else {
             return "Stop or fix that program. A limit would also apply to other clients with its user or address.";
         }
-        Predicate<CostRow> counted = affected.and(row -> Work.isWrite(row) == isWrite);
-        double floodRate = busiestMember(slice, flood.list()::contains);
-        double normal = Stream.concat(
-                        Stream.of(busiestMember(
-                                slice, counted.and(row -> !flood.list().contains(row)))),
-                        // The flood may have begun in the last calm minute.
-                        calm.stream()
-                                .filter(other -> !isNextToTrouble(other, calm))
-                                .map(other -> other.rows().where(counted).perSecond(CostRow::getCalls)))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-        long rate = (long) Math.ceil(Math.max(HEADROOM * normal, FLOOD_SHARE * floodRate));
+        Set<CostRow> flooding = Set.copyOf(flood.list());
+        double floodRate = busiestMember(slice, flooding::contains, operations);
+        double normal = Math.max(
+                busiestMember(slice, affected.and(row -> !flooding.contains(row)), operations),
+                baseline.peak(rows -> rows.where(affected).perSecond(operations)));
+        // A transaction with many more operations than the rate would never pass.
+        double largest = recent.where(affected).list().stream()
+                .mapToDouble(row -> operations.applyAsDouble(row) / Math.max(1, row.getCalls()))
+                .max()
+                .orElse(1);
+        long rate = Math.max(1, Math.round(Math.max(largest, Math.max(HEADROOM * normal, FLOOD_SHARE * floodRate))));
         if (rate > floodRate / 2) {
             return "Stop or fix that program. A limit above its normal rate would not slow it.";
         }
         return limit(target, isWrite, rate, existing);
     }
 
-    private static boolean isLimitable(String user) {
+    /** Returns the calls of the last minutes that use keys. Those of this command are not among them. */
+    private Rows recentRows() {
+        return new Rows(
+                timeline.slices().stream()
+                        .filter(slice -> slice.startMillis() >= timeline.nowMillis() - RECENT_MILLIS)
+                        .flatMap(slice -> slice.rows().list().stream())
+                        .filter(row -> row.getWatches() > 0
+                                || (!row.getMethod().equals(Work.LOGIN)
+                                        && Work.operations(row, true) + Work.operations(row, false) > 0))
+                        .toList(),
+                RECENT_MILLIS / 1e3);
+    }
+
+    /** Any program may be anonymous or use root. */
+    private static boolean isOwnName(String user) {
         return !user.isEmpty() && !user.equals("root") && ShellCommand.isExpressible(user);
     }
 
-    /** Returns true if each address of the user takes part in the flood. */
-    private static boolean floodsEverywhere(Slice slice, Rows flood, Predicate<CostRow> ofUser) {
+    /** Returns true if each address of a user has multiplied its load to take part in the flood. */
+    private static boolean floodsEverywhere(Rows flood, Rows ofUser, Baseline baseline) {
         Map<String, Rows> flooding = flood.groupBy(CostRow::getClient);
-        flooding.values().removeIf(rows -> rows.work() < flood.work() / 10 / flooding.size());
-        return flooding.keySet()
-                .containsAll(
-                        slice.rows().where(ofUser).groupBy(CostRow::getClient).keySet());
+        Map<Party, Double> usual = baseline.work(row -> new Party(row.getUser(), row.getClient()));
+        double least = flood.work() / flooding.size() / 4;
+        return ofUser.list().stream().allMatch(row -> {
+            Rows own = flooding.get(row.getClient());
+            return own != null
+                    && own.work()
+                            >= Math.max(least, 2 * usual.getOrDefault(new Party(row.getUser(), row.getClient()), 0.0));
+        });
     }
 
-    /** Ignores the calls of root to other services than keys, such as those of this command. */
-    private boolean hasNoOtherUser(Party party) {
-        return timeline.slices().stream()
-                .filter(slice -> slice.startMillis() >= timeline.nowMillis() - 10 * Slice.MINUTE_MILLIS)
-                .flatMap(slice -> slice.rows().list().stream())
-                .filter(row -> row.getClient().equals(party.address()))
-                .allMatch(row -> row.getUser().equals(party.user())
-                        || !(Work.isShort(row)
-                                || row.getWatches() > 0
-                                || !row.getPrefix().isEmpty()));
+    /** Returns true if an address has no other user, and no earlier traffic that may be another program's. */
+    private static boolean isOwnAddress(Party party, Rows ofAddress, Baseline baseline) {
+        return ofAddress.list().stream().allMatch(row -> row.getUser().equals(party.user()))
+                && (isOwnName(party.user())
+                        || baseline.work(CostRow::getClient).getOrDefault(party.address(), 0.0) == 0);
     }
 
-    private boolean isNextToTrouble(Slice slice, List<Slice> calm) {
-        return Stream.of(-1, 1)
-                .flatMap(step -> timeline.offset(slice, step).stream())
-                .anyMatch(next -> calm.stream().noneMatch(other -> other.startMillis() == next.startMillis()));
-    }
-
-    /** Returns the highest rate of calls on any member, because each member applies a limit separately. */
-    private static double busiestMember(Slice slice, Predicate<CostRow> test) {
+    /** Returns the highest rate on any member, because each member applies a limit separately. */
+    private static double busiestMember(Slice slice, Predicate<CostRow> test, ToDoubleFunction<CostRow> operations) {
         return slice.minutes().stream()
                 .mapToDouble(minute -> new Rows(minute.costs().getRowsList(), minute.seconds())
                         .where(test)
-                        .perSecond(CostRow::getCalls))
+                        .perSecond(operations))
                 .max()
                 .orElseThrow();
     }

@@ -12,9 +12,6 @@ import java.util.Map;
 final class CheckRules {
     static final String KIND = "check";
 
-    /** A current result describes its episode, and only a current result makes it ongoing. */
-    private static final double CURRENT = 100;
-
     private CheckRules() {}
 
     /** Returns the checks that failed during a minute. */
@@ -22,7 +19,7 @@ final class CheckRules {
         return slice.minutes().stream()
                 .flatMap(minute -> minute.costs().getChecksList().stream())
                 .filter(CheckRules::hasFailed)
-                .map(result -> symptom(result, slice.startMillis(), 0))
+                .map(result -> symptom(result, slice.startMillis()))
                 .toList();
     }
 
@@ -31,12 +28,8 @@ final class CheckRules {
         return members.stream()
                 .flatMap(member -> member.results().stream())
                 .filter(CheckRules::hasFailed)
-                .map(result -> symptom(result, minute, CURRENT))
+                .map(result -> symptom(result, minute))
                 .toList();
-    }
-
-    static boolean isCurrent(Symptom symptom) {
-        return symptom.weight() >= CURRENT;
     }
 
     private static boolean hasFailed(CheckResult result) {
@@ -44,7 +37,7 @@ final class CheckRules {
                 || result.getSeverity() == CheckResult.Severity.ERROR;
     }
 
-    private static Symptom symptom(CheckResult result, long minute, double weight) {
+    private static Symptom symptom(CheckResult result, long minute) {
         Map<String, String> subject = new LinkedHashMap<>();
         subject.put("check", result.getId());
         subject.put("subject", result.getSubject());
@@ -52,7 +45,8 @@ final class CheckRules {
                 KIND,
                 subject,
                 minute,
-                weight + result.getSeverityValue(),
+                // Of equally severe results, the longest is from the member that knows most.
+                result.getSeverityValue() + result.getEvidence().length() / 1e6,
                 Display.sentence(result.getSummary()) + " (" + Display.text(result.getId()) + ", "
                         + result.getSeverity().name().toLowerCase(Locale.ROOT) + ")",
                 Display.sentence(result.getEvidence()),

@@ -7,6 +7,7 @@ import dev.quoin.protocol.cost.CostRow;
 import dev.quoin.protocol.cost.KeyDeletion;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +39,7 @@ final class DeletionRules {
         }
 
         ByteString prefix() {
-            return parts.stream()
-                    .map(KeyDeletion::getPrefix)
-                    .min(Comparator.comparingInt(ByteString::size))
-                    .orElseThrow();
+            return first().getPrefix();
         }
 
         long sum(ToLongFunction<KeyDeletion> measure) {
@@ -64,6 +62,20 @@ final class DeletionRules {
         long before() {
             return first().hasKeysBefore() ? first().getKeysBefore() : first().getKeysAfter() + first().getKeys();
         }
+
+        /** Without a count from before, only one revision or several falling minutes prove a loss. */
+        boolean hasShrunk() {
+            return before() - after() >= Math.max(MIN_LOST_KEYS, LOST_SHARE * before())
+                    && (first().hasKeysBefore() || isOneRevision() || parts.size() > 1 || after() == 0);
+        }
+
+        boolean contains(Episode other) {
+            return !isOneRevision()
+                    && other.prefix().startsWith(prefix())
+                    && slices.stream()
+                            .anyMatch(slice -> slice.startMillis()
+                                    == other.slices.getFirst().startMillis());
+        }
     }
 
     private DeletionRules(Timeline timeline) {
@@ -73,92 +85,72 @@ final class DeletionRules {
     static List<Symptom> find(Timeline timeline) {
         DeletionRules rules = new DeletionRules(timeline);
         List<Episode> shrunk =
-                rules.episodes().stream().filter(DeletionRules::hasShrunk).toList();
-        return shrunk.stream()
-                .filter(episode -> !rules.isExpected(episode) && !isRoutine(episode, shrunk))
+                rules.episodes().stream().filter(Episode::hasShrunk).toList();
+        return distinct(shrunk.stream()
+                        .filter(episode -> !rules.isExpected(episode) && !isRoutine(episode, shrunk))
+                        .toList())
+                .stream()
                 .flatMap(episode -> rules.symptoms(episode).stream())
                 .toList();
     }
 
     private List<Episode> episodes() {
         List<Episode> episodes = new ArrayList<>();
+        Map<ByteString, Episode> falling = new HashMap<>();
         // A member that catches up, or replays its log, records deletions that are already known.
         long known = 0;
         for (Slice slice : timeline.slices()) {
-            long seen = known;
-            for (KeyDeletion deletion : distinct(slice, seen)) {
+            Map<ByteString, Episode> continued = new HashMap<>();
+            for (KeyDeletion deletion : newDeletions(slice, known)) {
                 known = Math.max(known, deletion.getFirstRevision());
-                Episode continued = episodes.stream()
-                        .filter(episode -> continues(episode, slice, deletion))
-                        .findAny()
-                        .orElseGet(() -> {
-                            episodes.add(new Episode(new ArrayList<>(), new ArrayList<>()));
-                            return episodes.getLast();
-                        });
-                continued.slices.add(slice);
-                continued.parts.add(deletion);
+                Episode episode = deletion.getRevisions() == 1 ? null : falling.get(deletion.getPrefix());
+                // A minute in which new keys have replaced the deleted ones is not part of a loss.
+                if (episode == null || 2 * (episode.after() - deletion.getKeysAfter()) < deletion.getKeys()) {
+                    episode = new Episode(new ArrayList<>(), new ArrayList<>());
+                    episodes.add(episode);
+                }
+                episode.slices.add(slice);
+                episode.parts.add(deletion);
+                if (deletion.getRevisions() > 1) {
+                    continued.put(deletion.getPrefix(), episode);
+                }
             }
+            falling = continued;
         }
         return episodes;
     }
 
-    private static boolean continues(Episode episode, Slice slice, KeyDeletion deletion) {
-        return deletion.getRevisions() > 1
-                && !episode.isOneRevision()
-                && episode.slices.getLast().startMillis() == slice.startMillis() - Slice.MINUTE_MILLIS
-                && (deletion.getPrefix().startsWith(episode.prefix())
-                        || episode.prefix().startsWith(deletion.getPrefix()));
-    }
-
-    /** Returns the deletions of a minute, with each key in only one of them. */
-    private static List<KeyDeletion> distinct(Slice slice, long knownRevision) {
-        List<KeyDeletion> all = slice.minutes().stream()
+    /** Returns the deletions of the member that has applied the most in a minute. */
+    private static List<KeyDeletion> newDeletions(Slice slice, long knownRevision) {
+        return slice.minutes().stream()
                 .map(minute -> minute.vitals().getDeletionsList().stream()
                         .filter(deletion -> deletion.getFirstRevision() > knownRevision)
                         .toList())
                 .max(Comparator.comparingLong(deletions ->
                         deletions.stream().mapToLong(KeyDeletion::getKeys).sum()))
                 .orElseThrow();
-        List<KeyDeletion> kept = new ArrayList<>();
-        // Narrow groups come first. A wider one replaces them, unless they are few and explain it.
-        for (KeyDeletion group : all.stream()
-                .sorted(Comparator.comparing((KeyDeletion each) -> each.getRevisions() > 1)
-                        .thenComparing(each -> -each.getPrefix().size()))
+    }
+
+    /** A directory's sums include its subdirectories and its large revisions, so each loss must be reported once. */
+    private static List<Episode> distinct(List<Episode> episodes) {
+        List<Episode> kept = new ArrayList<>();
+        for (Episode episode : episodes.stream()
+                .sorted(Comparator.comparing((Episode each) -> !each.isOneRevision())
+                        .thenComparing(each -> -each.prefix().size()))
                 .toList()) {
-            List<KeyDeletion> inside = kept.stream()
-                    .filter(part -> group.getRevisions() > 1 && part.getPrefix().startsWith(group.getPrefix()))
-                    .toList();
-            long explained = inside.stream().mapToLong(KeyDeletion::getKeys).sum();
-            boolean isExplained = inside.size() <= FEW_REVISIONS && explained >= EXPLAINED_SHARE * group.getKeys();
-            boolean hidesALoss = inside.size() <= FEW_REVISIONS
-                    && inside.stream().anyMatch(part -> part.getRevisions() == 1 || hasShrunk(part))
-                    && !(hasShrunk(group) && inside.size() > 1);
-            if (!isExplained && !hidesALoss) {
-                kept.removeAll(inside);
-                kept.add(group);
+            List<Episode> inside = kept.stream().filter(episode::contains).toList();
+            long unexplained = episode.before()
+                    - episode.after()
+                    - inside.stream().mapToLong(Episode::keys).sum();
+            if (inside.isEmpty() || unexplained >= Math.max(MIN_LOST_KEYS, (1 - EXPLAINED_SHARE) * episode.keys())) {
+                // A few single requests stay, because they can be reverted exactly.
+                kept.removeAll(inside.stream()
+                        .filter(part -> inside.size() > FEW_REVISIONS || !part.isOneRevision())
+                        .toList());
+                kept.add(episode);
             }
         }
         return kept;
-    }
-
-    private static boolean hasShrunk(KeyDeletion deletion) {
-        return deletion.getYoungKeys() < YOUNG_SHARE * deletion.getKeys()
-                && hasShrunk(new Episode(List.of(), List.of(deletion)));
-    }
-
-    private static boolean hasShrunk(Episode episode) {
-        return episode.before() - episode.after() >= Math.max(MIN_LOST_KEYS, LOST_SHARE * episode.before())
-                && (episode.first().hasKeysBefore()
-                        || episode.isOneRevision()
-                        || episode.after() == 0
-                        || isFallingSteadily(episode));
-    }
-
-    /** Returns true if the later minutes of an episode show the loss that its first minute was too small to count. */
-    private static boolean isFallingSteadily(Episode episode) {
-        return 2 * (episode.first().getKeysAfter() - episode.after())
-                        >= episode.keys() - episode.first().getKeys()
-                && episode.parts.size() > 1;
     }
 
     private boolean isExpected(Episode episode) {
@@ -225,14 +217,18 @@ final class DeletionRules {
         Rows exact =
                 rows.where(row -> row.getDeleteRevision() == episode.first().getFirstRevision());
         Rows nearby = rows.overlapping(episode.prefix()).heaviest(Party::owner, CostRow::getDeletedKeys);
-        if (episode.isOneRevision()) {
+        // A row has only the revision of its largest deletion.
+        if (episode.isOneRevision() && (!exact.isEmpty() || episode.first().getLease() != 0)) {
             return exact;
         }
         return 2 * nearby.sum(CostRow::getDeletedKeys) >= episode.keys() ? nearby : rows.where(_ -> false);
     }
 
     private static boolean isByLeases(Episode episode, Rows deleters) {
-        return deleters.isEmpty() && episode.sum(KeyDeletion::getLeasedKeys) >= EXPLAINED_SHARE * episode.keys();
+        // One revision ends only one lease.
+        return deleters.isEmpty()
+                && (!episode.isOneRevision() || episode.first().getLease() != 0)
+                && episode.sum(KeyDeletion::getLeasedKeys) >= EXPLAINED_SHARE * episode.keys();
     }
 
     /** Returns the owner of the first lease, which only the member that has granted it knows. */
@@ -264,7 +260,7 @@ final class DeletionRules {
             kind = "vanished-keys";
             party = owner.orElse(new Party("", ""));
             summary = keys + " were deleted, because "
-                    + (episode.isOneRevision()
+                    + (episode.first().getLease() != 0
                             ? "lease " + Long.toHexString(episode.first().getLease())
                             : number((double) episode.sum(KeyDeletion::getRevisions)) + " leases")
                     + owner.map(each -> " of " + each.describe()).orElse("") + " ended.";
@@ -284,6 +280,10 @@ final class DeletionRules {
                 next = Advice.onPrefix(
                         slice, "revert", prefix, "", " --to-revision=" + (revision - 1) + " --only-deleted --dry-run");
             }
+        }
+        if (revision - 1 < timeline.slices().getLast().newest().getCompactedRevision()) {
+            next = "Revision " + (revision - 1)
+                    + " is compacted. Restore the keys from a backup, such as with revert --backup-url.";
         }
         Map<String, String> subject = party.subject(prefix);
         subject.put("revision", Long.toString(revision));

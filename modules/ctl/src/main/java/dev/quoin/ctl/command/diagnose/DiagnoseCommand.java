@@ -129,9 +129,9 @@ public final class DiagnoseCommand {
         }
     }
 
-    /** Returns the client limits that any member knows, or null if none has responded. */
+    /** Returns the client limits that any member knows, or null if a member and its clients are unknown. */
     private static @Nullable List<LimitRule> limits(List<Optional<QuotaListResponse>> responses) {
-        return responses.stream().allMatch(Optional::isEmpty)
+        return responses.stream().anyMatch(Optional::isEmpty)
                 ? null
                 : responses.stream()
                         .flatMap(Optional::stream)

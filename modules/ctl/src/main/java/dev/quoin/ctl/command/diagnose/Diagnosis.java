@@ -31,13 +31,14 @@ record Diagnosis(Timeline timeline, List<Finding> findings) {
             symptoms.addAll(LeakRules.find(timeline));
             symptoms.addAll(DeletionRules.find(timeline));
         }
-        symptoms.addAll(CheckRules.current(checks, now));
+        List<Symptom> failingNow = CheckRules.current(checks, now);
+        symptoms.addAll(failingNow);
         return new Diagnosis(
                 timeline,
                 Finding.episodes(
                         symptoms,
                         symptom -> symptom.kind().equals(CheckRules.KIND)
-                                ? CheckRules.isCurrent(symptom)
+                                ? failingNow.contains(symptom)
                                 : timeline.isPresent(symptom.minute())));
     }
 

@@ -32,6 +32,9 @@ final class ErrorRules {
             .map(EtcdError::text)
             .collect(Collectors.toUnmodifiableSet());
 
+    private static final List<String> TOKEN_ERRORS =
+            List.of(EtcdError.INVALID_AUTH_TOKEN.text(), EtcdError.AUTH_OLD_REVISION.text());
+
     private ErrorRules() {}
 
     /**
@@ -54,7 +57,7 @@ final class ErrorRules {
                             && !(hasKnownSlowdown && 2 * row.getSlowCalls() >= row.getErrors()))
                     .groupBy(CostRow::getMainError)
                     .forEach((error, failed) -> {
-                        if (failed.sum(CostRow::getErrors) >= MIN_ERRORS) {
+                        if (failed.sum(CostRow::getErrors) >= MIN_ERRORS && !isRenewedToken(slice, failed, error)) {
                             symptoms.add(failing(slice, failed, error));
                         }
                     });
@@ -69,10 +72,30 @@ final class ErrorRules {
                 && row.getPrefix().isEmpty()
                 && error.equals(EtcdError.PERMISSION_DENIED.text())
                 && row.getRequestBytes() <= 10 * row.getCalls();
+        // A client tries a lock by waiting briefly.
+        boolean isTry = Set.of("Lock.Lock", "Election.Campaign").contains(row.getMethod())
+                && Set.of("CANCELLED", "DEADLINE_EXCEEDED").contains(error);
         return isProbe
+                || isTry
                 || RESULTS.contains(error)
                 || error.equals("election: no leader")
                 || (row.getMethod().equals("LeaseRevoke") && error.equals(EtcdError.LEASE_NOT_FOUND.text()));
+    }
+
+    /** Calls with an expired token have no user, so their row fails completely even if the clients log in again. */
+    private static boolean isRenewedToken(Slice slice, Rows failed, String error) {
+        Set<String> addresses = failed.groupBy(CostRow::getClient).keySet();
+        return TOKEN_ERRORS.stream().anyMatch(error::contains)
+                && slice.rows()
+                                .where(row -> addresses.contains(row.getClient())
+                                        && !row.getUser().isEmpty())
+                                .sum(row -> (double) (row.getCalls() - row.getErrors()))
+                        >= failed.sum(CostRow::getErrors)
+                && slice.rows()
+                                .where(row -> addresses.contains(row.getClient())
+                                        && row.getMethod().equals(Work.LOGIN))
+                                .sum(row -> (double) (row.getCalls() - row.getErrors()))
+                        > 0;
     }
 
     private static Symptom limited(Slice slice, Rows rows) {

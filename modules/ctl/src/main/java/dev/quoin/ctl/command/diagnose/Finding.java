@@ -41,14 +41,15 @@ record Finding(
             episode.add(symptom);
         }
         return episodes.stream()
-                .map(episode -> of(episode, episode.stream().anyMatch(isPresent)))
+                .map(episode -> of(episode, episode.stream().filter(isPresent).toList()))
                 .toList();
     }
 
-    private static Finding of(List<Symptom> episode, boolean isOngoing) {
-        Symptom worst = episode.stream()
-                .max(Comparator.comparingDouble(Symptom::weight))
-                .orElseThrow();
+    /** An episode that lasts is described by its present, so that the next step fits today's load. */
+    private static Finding of(List<Symptom> episode, List<Symptom> present) {
+        boolean isOngoing = !present.isEmpty();
+        Symptom worst = (isOngoing ? present : episode)
+                .stream().max(Comparator.comparingDouble(Symptom::weight)).orElseThrow();
         return new Finding(
                 worst.kind(),
                 worst.subject(),

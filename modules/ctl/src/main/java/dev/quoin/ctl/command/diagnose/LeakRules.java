@@ -5,6 +5,7 @@ import static dev.quoin.ctl.command.cost.Display.number;
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.cost.CostRow;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,8 @@ final class LeakRules {
     private static void find(
             Timeline timeline, String things, ToDoubleFunction<CostRow> gauge, List<Symptom> symptoms) {
         Map<Party, List<Count>> rising = new LinkedHashMap<>();
+        // After a restart, a member counts a client's leases and watches from 0 again.
+        Map<Party, Double> beforeRestart = new HashMap<>();
         Slice before = null;
         for (Slice slice : timeline.slices()) {
             Rows all = new Rows(
@@ -56,6 +59,9 @@ final class LeakRules {
                     all.where(row -> gauge.applyAsDouble(row) > 0).groupBy(Party::owner);
             boolean isBrief = slice.equals(timeline.slices().getLast())
                     && timeline.nowMillis() - slice.startMillis() < BRIEF_MILLIS;
+            if (slice.minutes().stream().anyMatch(minute -> minute.startedWithin(Slice.MINUTE_MILLIS / 4))) {
+                rising.forEach((party, run) -> beforeRestart.merge(party, run.getLast().value, Math::max));
+            }
             Map<Party, List<Count>> next = new LinkedHashMap<>();
             Slice start = before == null ? slice : before;
             held.forEach((party, rows) -> {
@@ -73,14 +79,15 @@ final class LeakRules {
                     next.put(party, List.of(count));
                 }
             });
-            rising.values().forEach(run -> report(run, MIN_ENDED_RISES, things, gauge, symptoms));
+            rising.forEach((party, run) ->
+                    report(run, MIN_ENDED_RISES, beforeRestart.getOrDefault(party, 0.0), things, gauge, symptoms));
             rising.clear();
             rising.putAll(next);
             before = slice;
         }
-        rising.values().stream()
-                .filter(LeakRules::keepsItsPace)
-                .forEach(run -> report(run, MIN_RISES, things, gauge, symptoms));
+        rising.values().removeIf(run -> !keepsItsPace(run));
+        rising.forEach((party, run) ->
+                report(run, MIN_RISES, beforeRestart.getOrDefault(party, 0.0), things, gauge, symptoms));
     }
 
     private static boolean keepsItsPace(List<Count> run) {
@@ -92,10 +99,15 @@ final class LeakRules {
     }
 
     private static void report(
-            List<Count> run, int minRises, String things, ToDoubleFunction<CostRow> gauge, List<Symptom> symptoms) {
+            List<Count> run,
+            int minRises,
+            double earlier,
+            String things,
+            ToDoubleFunction<CostRow> gauge,
+            List<Symptom> symptoms) {
         Count last = run.getLast();
         // The first rise may be the client's start, so it does not count toward the growth.
-        if (run.size() <= minRises || last.value - run.get(1).value < MIN_GROWTH) {
+        if (run.size() <= minRises || last.value - Math.max(earlier, run.get(1).value) < MIN_GROWTH) {
             return;
         }
         Party party = Party.of(last.rows, gauge);

@@ -4,12 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.quoin.ctl.command.cost.Display;
 import dev.quoin.protocol.cost.CostRow;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.DoubleStream;
+import java.util.function.ToDoubleFunction;
 
 /** Finds the clients that took the members' time in the minutes in which calls were slow. */
 final class LoadRules {
@@ -27,38 +25,6 @@ final class LoadRules {
     private final Slowdowns slowdowns;
     private final Advice advice;
     private final List<Slice> calm;
-    private final Grouping byParty;
-    private final Grouping byCalls;
-
-    /** A way to group rows, with each group's median work in the calm minutes. */
-    private record Grouping(Function<CostRow, ?> column, Map<Object, Double> usual) {
-        static Grouping of(Function<CostRow, ?> column, List<Slice> calm) {
-            Map<Object, double[]> works = new HashMap<>();
-            for (int i = 0; i < calm.size(); i++) {
-                for (Map.Entry<?, Rows> group :
-                        calm.get(i).rows().groupBy(column).entrySet()) {
-                    works.computeIfAbsent(group.getKey(), _ -> new double[calm.size()])[i] =
-                            group.getValue().work();
-                }
-            }
-            Map<Object, Double> usual = new HashMap<>();
-            works.forEach((key, values) -> usual.put(key, Timeline.median(DoubleStream.of(values))));
-            return new Grouping(column, usual);
-        }
-
-        /** Returns the groups that have at least doubled their work, and have a large share of all added work. */
-        List<Rows> suspects(Rows rows) {
-            Map<Object, Double> added = new LinkedHashMap<>();
-            Map<?, Rows> groups = rows.groupBy(column);
-            groups.forEach((key, group) -> added.put(key, Math.max(0, group.work() - usual.getOrDefault(key, 0.0))));
-            double total = added.values().stream().mapToDouble(work -> work).sum();
-            return groups.entrySet().stream()
-                    .filter(group -> added.getOrDefault(group.getKey(), 0.0)
-                            >= Math.max(Math.max(Work.NOTABLE, group.getValue().work() / 2), SUSPECT_SHARE * total))
-                    .<Rows>map(Map.Entry::getValue)
-                    .toList();
-        }
-    }
 
     LoadRules(Timeline timeline, Slowdowns slowdowns, Advice advice) {
         this.slowdowns = slowdowns;
@@ -66,8 +32,6 @@ final class LoadRules {
         calm = timeline.slices().stream()
                 .filter(slice -> slowdowns.in(slice).isEmpty() && loops(slice).isEmpty())
                 .toList();
-        byParty = Grouping.of(Party::owner, calm);
-        byCalls = Grouping.of(CostRow::getMethod, calm);
     }
 
     /**
@@ -76,23 +40,41 @@ final class LoadRules {
      * @param hasMemberFault true if a member's own trouble can explain slow calls
      */
     List<Symptom> find(Slice slice, boolean hasMemberFault) {
+        Baseline baseline = Baseline.of(slice, calm);
         List<Rows> suspects = List.of();
-        // Without a calm minute, nothing shows that a load has risen.
+        // Without a calm minute, nothing shows that a load has risen, so a member's fault is the better explanation.
         if (slowdowns.in(slice).isPresent() && !(hasMemberFault && calm.isEmpty())) {
-            suspects = byParty.suspects(slice.rows());
-            suspects = suspects.isEmpty() ? byCalls.suspects(slice.rows()) : suspects;
+            suspects = suspects(slice.rows(), Party::owner, baseline);
+            suspects = suspects.isEmpty() ? suspects(slice.rows(), CostRow::getMethod, baseline) : suspects;
         }
         if (suspects.isEmpty()) {
             return loops(slice).stream()
                     .map(loop -> symptom(
                             slice,
                             loop,
+                            baseline,
                             "these calls occupied the members for "
                                     + Display.millis(1000 * Math.rint(occupiedSeconds(loop))) + "."))
                     .toList();
         }
         return suspects.stream()
-                .map(rows -> symptom(slice, rows, slowdowns.in(slice).orElseThrow()))
+                .map(rows -> symptom(slice, rows, baseline, slowdowns.in(slice).orElseThrow()))
+                .toList();
+    }
+
+    /** Returns the groups that have at least doubled their work, and have a large share of all added work. */
+    private static <K> List<Rows> suspects(Rows rows, Function<CostRow, K> column, Baseline baseline) {
+        Map<K, Rows> groups = rows.groupBy(column);
+        Map<K, Double> usual = baseline.work(column);
+        ToDoubleFunction<Map.Entry<K, Rows>> added =
+                group -> Math.max(0, group.getValue().work() - usual.getOrDefault(group.getKey(), 0.0));
+        double least = Math.max(
+                Work.NOTABLE,
+                SUSPECT_SHARE * groups.entrySet().stream().mapToDouble(added).sum());
+        return groups.entrySet().stream()
+                .filter(group -> added.applyAsDouble(group)
+                        >= Math.max(least, group.getValue().work() / 2))
+                .map(Map.Entry::getValue)
                 .toList();
     }
 
@@ -116,7 +98,7 @@ final class LoadRules {
                 .toList();
     }
 
-    private Symptom symptom(Slice slice, Rows suspect, String harm) {
+    private Symptom symptom(Slice slice, Rows suspect, Baseline baseline, String harm) {
         Rows calls = suspect.heaviest(CostRow::getMethod, Work::seconds);
         CostRow heaviest = calls.list().stream()
                 .max(Comparator.comparingDouble(Work::seconds))
@@ -155,7 +137,7 @@ final class LoadRules {
                 "At " + slice.time() + ", " + harm + " " + flood.describe() + ". That is about "
                         + Math.round(100 * flood.work() / slice.rows().work()) + "% of the work of all clients."
                         + source,
-                isOngoing -> isOngoing && canLimit ? advice.slowDown(slice, flood, calm) : Advice.top(slice));
+                isOngoing -> isOngoing && canLimit ? advice.slowDown(slice, flood, baseline) : Advice.top(slice));
     }
 
     private static String writer(Slice slice, ByteString prefix) {

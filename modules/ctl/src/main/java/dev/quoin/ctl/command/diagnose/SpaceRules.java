@@ -6,7 +6,9 @@ import com.google.protobuf.ByteString;
 import dev.quoin.protocol.cost.CostRow;
 import dev.quoin.protocol.cost.MemberVitals;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Finds the clients that fill the store, once its space is at risk. */
 final class SpaceRules {
@@ -21,24 +23,43 @@ final class SpaceRules {
 
     private static final int LONG_GROWTH = 75;
 
+    private static final double NEARLY_FULL = 0.9;
+
+    /** The sizes of a steady store differ by this share from cycle to cycle. */
+    private static final double TOLERANCE = 0.02;
+
     private SpaceRules() {}
 
     static List<Symptom> find(Timeline timeline) {
         List<Symptom> symptoms = new ArrayList<>();
-        long highest = 0;
+        // Between two compactions, every store grows. A writer fills it only beyond the size of its earlier cycles.
+        Map<List<?>, Long> highest = new HashMap<>();
+        long peak = timeline.slices().stream()
+                .mapToLong(slice -> slice.newest().getStoreBytes())
+                .max()
+                .orElseThrow();
         int growing = 0;
         for (Slice slice : timeline.slices()) {
             MemberVitals now = slice.newest();
-            // Between two compactions, every store grows.
-            boolean isNewHigh = now.getStoreBytes() > highest;
-            highest = Math.max(highest, now.getStoreBytes());
-            growing = isNewHigh ? growing + 1 : 0;
             Rows writes = slice.rows().where(row -> row.getWrittenBytes() > 0);
+            Rows main = mainWriter(writes);
+            List<?> writer =
+                    List.of(Party.of(main, CostRow::getWrittenBytes), main.mainPrefix(CostRow::getWrittenBytes));
+            boolean isNewHigh = now.getStoreBytes() > highest.getOrDefault(writer, 0L);
+            boolean endsCycle = timeline.offset(slice, 1)
+                    .filter(next -> next.newest().getStoreBytes() < now.getStoreBytes())
+                    .isPresent();
+            highest.merge(writer, (long) (now.getStoreBytes() * (endsCycle ? 1 + TOLERANCE : 1)), Math::max);
+            growing = isNewHigh ? growing + 1 : 0;
             double added = timeline.offset(slice, -1)
                     .map(before ->
                             (double) (now.getStoreBytes() - before.newest().getStoreBytes()))
                     .orElse(Math.min((double) now.getStoreBytes(), writes.sum(CostRow::getWrittenBytes)));
-            if (!isNewHigh || added <= 0 || now.getQuotaBytes() <= 0 || writes.isEmpty()) {
+            if (!isNewHigh
+                    || added <= 0
+                    || now.getQuotaBytes() <= 0
+                    || writes.isEmpty()
+                    || isUndone(timeline, slice, peak)) {
                 continue;
             }
             double minutesLeft =
@@ -48,20 +69,35 @@ final class SpaceRules {
                     : 2 * now.getStoreBytes() >= now.getQuotaBytes() ? HALF_FULL_MINUTES : SOON_MINUTES;
             // A trickle into a store that is already full has not filled it.
             if (minutesLeft <= horizon && added >= now.getQuotaBytes() / LONG_GROWTH_MINUTES / 2) {
-                symptoms.add(filling(slice, writes, added, minutesLeft));
+                symptoms.add(filling(slice, main, added, minutesLeft));
             }
         }
         // An import that has ended with plenty of space left has done no harm.
         MemberVitals last = timeline.slices().getLast().newest();
-        boolean wasTight = 2 * highest >= last.getQuotaBytes();
+        boolean wasTight = 2 * peak >= last.getQuotaBytes();
         return wasTight || symptoms.stream().anyMatch(symptom -> timeline.isPresent(symptom.minute()))
                 ? symptoms
                 : List.of();
     }
 
-    private static Symptom filling(Slice slice, Rows writes, double added, double minutesLeft) {
+    /** Returns true if a compaction has freed the space of this cycle, and the store was never nearly full. */
+    private static boolean isUndone(Timeline timeline, Slice slice, long peak) {
+        long size = slice.newest().getStoreBytes();
+        return peak < NEARLY_FULL * slice.newest().getQuotaBytes()
+                && timeline.slices().stream()
+                        .filter(later -> later.startMillis() > slice.startMillis())
+                        .anyMatch(later -> later.newest().getStoreBytes() <= size * (1 + TOLERANCE)
+                                && later.newest().getCompactedRevision()
+                                        > slice.newest().getCompactedRevision());
+    }
+
+    /** Returns the rows of the client that has written most of the bytes, or all rows if there is none. */
+    private static Rows mainWriter(Rows writes) {
         Rows own = writes.heaviest(Party::owner, CostRow::getWrittenBytes);
-        Rows main = 2 * own.sum(CostRow::getWrittenBytes) >= writes.sum(CostRow::getWrittenBytes) ? own : writes;
+        return 2 * own.sum(CostRow::getWrittenBytes) >= writes.sum(CostRow::getWrittenBytes) ? own : writes;
+    }
+
+    private static Symptom filling(Slice slice, Rows main, double added, double minutesLeft) {
         ByteString prefix = main.mainPrefix(CostRow::getWrittenBytes);
         Party party = Party.of(main, CostRow::getWrittenBytes);
         Rows calls = main.where(row -> row.getPrefix().startsWith(prefix))

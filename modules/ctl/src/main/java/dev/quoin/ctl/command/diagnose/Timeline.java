@@ -44,7 +44,10 @@ record Timeline(List<Slice> slices, Map<Long, String> names, long nowMillis) {
                         .add(new Minute(member.name(), minute));
             }
         }
-        return new Timeline(List.copyOf(slices.values()), names, readMillis == null ? end : readMillis);
+        return new Timeline(
+                List.copyOf(slices.values()),
+                names,
+                readMillis != null ? readMillis : end > 0 ? end : System.currentTimeMillis());
     }
 
     String name(long memberId) {

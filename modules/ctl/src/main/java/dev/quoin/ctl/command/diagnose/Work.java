@@ -19,7 +19,7 @@ final class Work {
     private static final double CALL = 25;
     private static final double WRITE = 60;
     private static final double EXAMINED_KEY = 1;
-    private static final double DELETED_KEY = 10;
+    private static final double CHANGED_KEY = 10;
     private static final double RECEIVED_BYTE = 0.03;
     private static final double SENT_BYTE = 0.005;
     private static final double EVENT_BYTE = 0.02;
@@ -33,8 +33,33 @@ final class Work {
     private static final int SMALL_BYTES = 32 << 10;
     private static final Set<String> KEY_METHODS =
             Set.of("Range", "RangeStream", "Txn", "Put", "DeleteRange", "LeaseGrant", "LeaseRevoke");
-    private static final Set<String> WRITE_METHODS =
-            Set.of("Put", "DeleteRange", "LeaseGrant", "LeaseRevoke", "Lock.Lock", "Election.Campaign", COMPACT, LOGIN);
+
+    // The methods that count against the rates of a client limit. A transaction can be of either kind.
+    private static final Set<String> READ_METHODS = Set.of(
+            "Range",
+            "RangeStream",
+            "Txn",
+            "Watch",
+            "LeaseTimeToLive",
+            "LeaseLeases",
+            "Election.Leader",
+            "Election.Observe",
+            "Snapshot",
+            "Hash",
+            "HashKV");
+    private static final Set<String> WRITE_METHODS = Set.of(
+            "Put",
+            "DeleteRange",
+            "LeaseGrant",
+            "LeaseRevoke",
+            "Lock.Lock",
+            "Lock.Unlock",
+            "Election.Campaign",
+            "Election.Proclaim",
+            "Election.Resign",
+            "Defragment",
+            COMPACT,
+            LOGIN);
 
     /** The member works for as long as these calls last. */
     private static final Set<String> TIMED_METHODS = Set.of(
@@ -44,8 +69,9 @@ final class Work {
 
     static double seconds(CostRow row) {
         double counted = (double) row.getCalls() * (isWrite(row) ? WRITE : CALL)
+                + (double) Math.max(0, row.getTxnWrites() - row.getCalls()) * CHANGED_KEY
                 + (double) row.getExaminedKeys() * EXAMINED_KEY
-                + (double) row.getDeletedKeys() * DELETED_KEY
+                + (double) row.getDeletedKeys() * CHANGED_KEY
                 + (double) row.getRequestBytes() * RECEIVED_BYTE
                 + (double) row.getResponseBytes() * (row.getMethod().equals("Watch") ? EVENT_BYTE : SENT_BYTE);
         if (row.getMethod().equals(LOGIN) && row.getMainError().equals(EtcdError.AUTH_FAILED.text())) {
@@ -64,12 +90,19 @@ final class Work {
     }
 
     static boolean isWrite(CostRow row) {
-        return WRITE_METHODS.contains(row.getMethod()) || row.getWrittenBytes() > 0 || row.getDeletedKeys() > 0;
+        return WRITE_METHODS.contains(row.getMethod()) || row.getTxnWrites() > 0 || row.getWrittenBytes() > 0;
+    }
+
+    /** Returns about the amount with which the calls count against a client's rate of writes, or else of reads. */
+    static double operations(CostRow row, boolean ofWrites) {
+        long inTransactions = ofWrites ? row.getTxnWrites() : row.getTxnReads();
+        boolean counts = ofWrites ? isWrite(row) : !isWrite(row) && READ_METHODS.contains(row.getMethod());
+        return (double) Math.max(inTransactions, counts ? row.getCalls() : 0);
     }
 
     static boolean isLarge(CostRow row) {
         long calls = Math.max(1, row.getCalls());
-        return row.getExaminedKeys() + row.getDeletedKeys() >= SMALL_KEYS * calls
+        return row.getExaminedKeys() + row.getDeletedKeys() + row.getTxnWrites() >= SMALL_KEYS * calls
                 || row.getRequestBytes() + row.getResponseBytes() >= SMALL_BYTES * calls;
     }
 

@@ -35,6 +35,31 @@ class AdviceTest {
     }
 
     @Test
+    void countsEachOperationOfATransaction() {
+        CostRow.Builder batches = row("batch", "Txn", "/b/", 120).setClient("10.0.0.9");
+        hour.add(0, 57, batches.clone().setTxnWrites(12_000))
+                .add(57, 60, batches.setCalls(6000).setTxnWrites(600_000));
+
+        assertThat(next()).isEqualTo("quoinctl quota set --client-user=batch --writes-per-second=500 --for=15m");
+    }
+
+    @Test
+    void sparesAReplicaThatHasItsUsualLoad() {
+        hour.add(0, 60, flood("shop", "10.0.0.8", "/shop/").setCalls(20_000))
+                .add(57, 60, flood("shop", "10.0.0.9", "/shop/"));
+
+        assertThat(next()).startsWith("quoinctl quota set --client=10.0.0.9 ");
+    }
+
+    @Test
+    void sparesAnonymousProgramsThatShareTheAddress() {
+        hour.add(0, 60, row("", "Put", "/other/", 60).setClient("10.0.0.9"))
+                .add(57, 60, flood("", "10.0.0.9", "/flood/"));
+
+        assertThat(next()).doesNotContain("quota set");
+    }
+
+    @Test
     void keepsTheOtherLimitsAndTheEndOfARule() {
         hour.add(57, 60, flood("batch", "10.0.0.9", "/flood/"));
         LimitRule.Builder rule = LimitRule.newBuilder()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
 import dev.quoin.protocol.cost.KeyDeletion;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DeletionRulesTest {
@@ -48,6 +49,37 @@ class DeletionRulesTest {
                 .containsExactly(
                         "quoinctl revert /app/jobs/ --to-revision=3 --only-deleted --dry-run",
                         "quoinctl revert /app/conf/ --to-revision=6 --only-deleted --dry-run");
+    }
+
+    @Test
+    void reportsEachOfSeveralRangeDeletionsBelowKubernetes() {
+        List<String> resources = List.of("pods", "secrets", "configmaps", "deployments");
+        for (int i = 0; i < resources.size(); i++) {
+            deleteAs("root", 20, emptied("/registry/" + resources.get(i) + "/", 1000, 1, 10 + i));
+        }
+        record(20, emptied("/registry/", 4000, 4, 10));
+
+        assertThat(hour.findings()).hasSize(4);
+    }
+
+    @Test
+    void comparesOnlyTheCountsOfOnePrefix() {
+        deleteAs("ann", 20, emptied("/app/", 30, 30, 10).setKeysBefore(10_280).setKeysAfter(10_250));
+        deleteAs("ann", 21, emptied("/app/a/", 25, 25, 50).setKeysBefore(125).setKeysAfter(100));
+
+        assertThat(hour.causes()).isEmpty();
+    }
+
+    @Test
+    void printsNoCommandForACompactedRevision() {
+        deleteAs("ann", 20, emptied("/app/", 100, 1, 7));
+        hour.plantAll(25, 60, minute -> minute.getVitalsBuilder().setCompactedRevision(7));
+
+        assertThat(hour.findings())
+                .singleElement()
+                .extracting(Finding::next)
+                .asString()
+                .startsWith("Revision 6 is compacted");
     }
 
     @Test

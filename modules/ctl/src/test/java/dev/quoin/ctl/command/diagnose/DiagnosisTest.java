@@ -172,8 +172,57 @@ class DiagnosisTest {
     }
 
     @Test
+    void ignoresGrowthThatEachCompactionUndoes() {
+        hour.add(0, 60, puts("cache", "/cache/", 600).setWrittenBytes(100 << 20))
+                .plantAll(
+                        0,
+                        60,
+                        minute -> minute.getVitalsBuilder()
+                                .setCompactedRevision(minute.getNumber() / 5)
+                                .setStoreBytes(
+                                        (5L << 30) + (minute.getNumber() % 5) * (100L << 20) + minute.getNumber()));
+
+        assertThat(hour.causes()).isEmpty();
+    }
+
+    @Test
+    void namesTheWriterThatFillsTheStoreAfterACleanup() {
+        hour.add(10, 18, puts("batch", "/a/", 600).setWrittenBytes(1 << 30))
+                .plantAll(10, 18, minute -> minute.getVitalsBuilder().setStoreBytes((minute.getNumber() - 9) << 30))
+                .add(55, 60, puts("batch", "/b/", 600).setWrittenBytes(1 << 29))
+                .plantAll(55, 60, minute -> minute.getVitalsBuilder().setStoreBytes((minute.getNumber() - 54) << 29));
+
+        assertThat(hour.findings())
+                .extracting(finding -> finding.subject().get("prefix") + " " + finding.isOngoing())
+                .containsExactly("/a/ false", "/b/ true");
+    }
+
+    @Test
+    void takesTheLeasesThatARestartedMemberCountsAgainForNoLeak() {
+        hour.add(0, 50, row("cache", "LeaseGrant", "", 120).setLeases(3600))
+                .plant(
+                        0,
+                        50,
+                        60,
+                        minute -> minute.setProcessStartMillis(Hour.START + 50 * 60_000)
+                                .addRows(row("cache", "LeaseGrant", "", 120)
+                                        .setLeases(120 * (minute.getNumber() - 49))));
+
+        assertThat(hour.causes()).isEmpty();
+    }
+
+    @Test
+    void ignoresTokensThatAreRenewedAndLocksThatAreTried() {
+        hour.add(20, 21, row("", "Range", "/a/", 20).setErrors(20).setMainError(EtcdError.INVALID_AUTH_TOKEN.text()))
+                .add(20, 21, row("app1", "Authenticate", "", 1))
+                .add(0, 60, row("app2", "Lock.Lock", "", 60).setErrors(60).setMainError("DEADLINE_EXCEEDED"));
+
+        assertThat(hour.causes()).isEmpty();
+    }
+
+    @Test
     void blamesASlowDiskAndNotItsBusiestVictim() {
-        hour.add(0, 60, puts("steady", "/steady/", 100_000))
+        hour.add(15, 60, puts("steady", "/steady/", 100_000))
                 .plant(1, 20, 23, minute -> minute.getVitalsBuilder().setSyncs(delays(900, 60, 900)))
                 .slowDown(20, 23);
 

@@ -60,6 +60,7 @@ class CostsTest {
                         tuple("Range", 1L, 300L),
                         tuple("RangeStream", 1L, 300L),
                         tuple("Txn", 1L, 300L));
+        assertThat(rows(member).stream().mapToLong(CostRow::getTxnReads).sum()).isEqualTo(1);
     }
 
     @Test
