@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,23 @@ class LoginStormTest {
         assertThat(right).allMatch(RecordedCall::isOk);
         assertThat(wrong).extracting(RecordedCall::text).containsOnly(WRONG);
         assertThat(bcryptRuns() - before).isEqualTo(2 + 3);
+    }
+
+    @Test
+    @Tag("full")
+    void loginsAreSlowAgainBeforeTheyCanUseUpTheTokens() {
+        double before = bcryptRuns();
+        // With the operator's token, these logins reach 50,000.
+        for (int batch = 0; batch < 100; batch++) {
+            awaitAll(IntStream.range(batch == 0 ? 1 : 0, 500)
+                    .mapToObj(i -> logIn(i, "a", "secret"))
+                    .toList());
+        }
+        assertThat(bcryptRuns() - before).isOne();
+
+        awaitAll(List.of(logIn(1, "a", "secret"), logIn(2, "a", "secret")));
+
+        assertThat(bcryptRuns() - before).isEqualTo(3);
     }
 
     @Test
