@@ -184,7 +184,7 @@ final class Services {
                         storage.store,
                         gateBudget("limited-calls"),
                         limits.maxTxnOps(),
-                        host.clock()),
+                        storage.auth.passwords),
                 new MethodGuards(authorizer));
         keys();
         leases();

@@ -1,11 +1,13 @@
 package dev.quoin.core.limit;
 
 import com.google.protobuf.Message;
-import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
+import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.quota.ClientLimit;
 import dev.quoin.core.quota.ClientLimits;
+import dev.quoin.core.rpc.LoginQueue;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * come from a budget of their own, and not from the transport's, so that other clients never wait for them. Called on
  * the event loop of each call.
  */
-record Delays(ClientLimits limits, Clock clock, WaitingMemory memory, Turns turns) {
+record Delays(ClientLimits limits, Passwords passwords, WaitingMemory memory, Turns turns) {
     /** A client that repeats a rejected request at once can do so only once in this time. */
     static final long ERROR_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The estimated heap size of a waiting call in the transport and in the core, without its request. */
@@ -39,7 +41,7 @@ record Delays(ClientLimits limits, Clock clock, WaitingMemory memory, Turns turn
         long deadline = call.deadlineNanos();
         return deadline == Long.MAX_VALUE
                 ? MAX_WAIT_NANOS
-                : Math.clamp((deadline - clock.nanoTime()) / 4 * 3, 0, MAX_WAIT_NANOS);
+                : Math.clamp((deadline - limits.clock().nanoTime()) / 4 * 3, 0, MAX_WAIT_NANOS);
     }
 
     /** Waits for the turns of a request. A patient request waits until its call is canceled. */
@@ -54,8 +56,10 @@ record Delays(ClientLimits limits, Clock clock, WaitingMemory memory, Turns turn
         limits.countDelayed(rules);
         CostedCall.limited(call);
         long maxWait = maxWaitNanos(call);
-        List<Integer> groups = Groups.of(call, request, maxWait < MAX_WAIT_NANOS, isPatient);
-        long giveUpAt = isPatient ? Long.MAX_VALUE : clock.nanoTime() + maxWait;
+        List<Integer> groups = request instanceof AuthenticateRequest login
+                ? LoginQueue.groups(call, login, passwords)
+                : Groups.of(call, request, maxWait < MAX_WAIT_NANOS, isPatient);
+        long giveUpAt = isPatient ? Long.MAX_VALUE : limits.clock().nanoTime() + maxWait;
         turns.await(new Turns.Request(call, groups, bytes, giveUpAt, outcome), charges);
     }
 

@@ -3,8 +3,6 @@ package dev.quoin.core.limit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.quoin.api.transport.Call;
-import dev.quoin.core.rpc.LoginQueue;
-import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import java.util.List;
 import java.util.Objects;
@@ -22,9 +20,6 @@ final class Groups {
      * The first byte of a segment is a level of its own, which keeps a flood over numbered prefixes in one group.
      */
     static List<Integer> of(Call call, Message request, boolean hasShortDeadline, boolean isPatient) {
-        if (request instanceof AuthenticateRequest login) {
-            return LoginQueue.groups(call, login.getName());
-        }
         ByteString key = keyOf(request);
         int[] segments = new int[3];
         int[] initials = new int[3];

@@ -40,7 +40,7 @@ record LeaseAdmission(Store store, Delays delays) {
             return;
         }
         CostedCall.limited(call);
-        long now = delays.clock().nanoTime();
+        long now = delays.limits().clock().nanoTime();
         long wait = rules.stream()
                 .mapToLong(limit -> limit.leases().nanosUntilPrune(now))
                 .max()
@@ -58,7 +58,7 @@ record LeaseAdmission(Store store, Delays delays) {
 
     private void prune(List<ClientLimit> rules) {
         try (StoreView view = store.openView()) {
-            long now = delays.clock().nanoTime();
+            long now = delays.limits().clock().nanoTime();
             rules.forEach(limit -> limit.leases().prune(id -> LeaseTable.exists(view, id), now));
         } catch (StorageException e) {
             // An exception would make the member exit. The leases keep counting until the next grant tries again.

@@ -1,11 +1,11 @@
 package dev.quoin.core.limit;
 
 import com.google.protobuf.Message;
-import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.api.transport.UnaryHandler;
+import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.caller.Callers;
 import dev.quoin.core.caller.CostedCall;
 import dev.quoin.core.kv.TxnDecoding;
@@ -49,12 +49,12 @@ public final class LimitStage {
      * @param waiting the budget for the calls that wait
      */
     public LimitStage(
-            ClientLimits limits, Callers callers, Store store, HeapBudget waiting, int maxTxnOps, Clock clock) {
+            ClientLimits limits, Callers callers, Store store, HeapBudget waiting, int maxOps, Passwords passwords) {
         this.limits = limits;
         this.callers = callers;
-        this.maxTxnOps = maxTxnOps;
+        this.maxTxnOps = maxOps;
         WaitingMemory memory = new WaitingMemory(waiting);
-        this.delays = new Delays(limits, clock, memory, new Turns(limits.agent(), clock, memory));
+        this.delays = new Delays(limits, passwords, memory, new Turns(limits.agent(), limits.clock(), memory));
         this.leases = new LeaseAdmission(store, delays);
         this.releases = new Releases(store);
         limits.onChange(() -> {

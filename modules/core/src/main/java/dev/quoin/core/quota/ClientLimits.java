@@ -73,6 +73,10 @@ public final class ClientLimits implements AutoCloseable {
         return agent;
     }
 
+    public Clock clock() {
+        return clock;
+    }
+
     /** Sets the task that runs on {@link #agent} after the rules in force have changed. */
     public void onChange(Runnable task) {
         listener = task;

@@ -119,7 +119,7 @@ public final class LoginHandler {
         void check() {
             tries++;
             if (!tryRememberedPassword()) {
-                checks.submit(call, request.getName(), request.getSerializedSize(), this::begin);
+                checks.submit(call, request, this::begin);
             }
         }
 
@@ -154,7 +154,9 @@ public final class LoginHandler {
             }
             passwordId = user == null ? "" : PasswordVersion.idOf(user);
             byte[] hash = user == null ? null : user.getPassword().toByteArray();
-            if (!passwords.matches(hash, request.getPassword(), !tokens.isCrowded())) {
+            boolean matches = passwords.matches(hash, request.getPassword(), !tokens.isCrowded());
+            passwords.recordLogin(request.getName(), request.getPassword(), !matches);
+            if (!matches) {
                 LOG.atWarn()
                         .addKeyValue("user", request.getName())
                         .addKeyValue("client", call.remoteAddress())

@@ -10,6 +10,7 @@ import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.FairQueue;
 import dev.quoin.protocol.error.EtcdError;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,23 +55,28 @@ public final class LoginQueue {
 
     /**
      * Returns the {@linkplain FairQueue groups} of a login. The user {@code root} has its own, so that an operator gets
-     * in. The groups do not depend on whether a user exists, which a login's waiting time would reveal.
+     * in. So do credentials that have already failed, which many clients repeat after a password change. The groups do
+     * not depend on whether a user exists, which a login's waiting time would reveal.
      */
-    public static List<Integer> groups(Call call, String user) {
+    public static List<Integer> groups(Call call, AuthenticateRequest login, Passwords passwords) {
         String address = call.remoteAddress();
+        String user = login.getName();
+        int kind = user.equals("root") ? 1 : 0;
         return List.of(
-                user.equals("root") ? 1 : 0,
+                passwords.hasFailed(user, login.getPassword()) ? 2 : kind,
                 Hosts.of(address).hashCode(),
                 Math.floorMod(user.hashCode(), NAME_GROUPS),
                 address.hashCode());
     }
 
     /** Runs a check on a password thread, unless the call is canceled or refused. An exception fails the call. */
-    void submit(Call call, String user, long bytes, Runnable check) {
+    void submit(Call call, AuthenticateRequest request, Runnable check) {
+        List<Integer> groups = groups(call, request, passwords);
+        long bytes = request.getSerializedSize();
         List<Login> evicted = new ArrayList<>();
         boolean needsWorker;
         synchronized (this) {
-            queue.add(groups(call, user), new Login(call, bytes, clock.nanoTime(), check));
+            queue.add(groups, new Login(call, bytes, clock.nanoTime(), check));
             requestBytes += bytes;
             // The first login always fits, so that a full heap does not lock the operator out.
             while (queue.size() > 1 && !fits(queue.heapBytes() + requestBytes)) {

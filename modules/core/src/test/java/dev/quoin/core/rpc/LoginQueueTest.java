@@ -7,6 +7,7 @@ import dev.quoin.core.auth.password.PasswordOptions;
 import dev.quoin.core.auth.password.Passwords;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.response.CallQueue;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.testkit.host.SimHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,13 @@ class LoginQueueTest {
 
     private RecordedCall submit(String address, String user) {
         RecordedCall call = new RecordedCall("login", Runnable::run, Map.of()).from(address);
-        queue.submit(call, user, 20, () -> checked.add(call));
+        queue.submit(
+                call,
+                AuthenticateRequest.newBuilder()
+                        .setName(user)
+                        .setPassword("secret")
+                        .build(),
+                () -> checked.add(call));
         return call;
     }
 }

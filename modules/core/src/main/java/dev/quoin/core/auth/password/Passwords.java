@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,11 @@ public final class Passwords implements AutoCloseable {
     private final Meters.Counter bcryptChecks;
     /** Selected by the HMAC of the credentials, so that equal logins on two threads share one bcrypt run. */
     private final Object[] locks = Stream.generate(Object::new).limit(256).toArray();
+
+    /** The fingerprints of credentials that have failed. A later failure may overwrite one. */
+    private final AtomicIntegerArray failures = new AtomicIntegerArray(1024);
+
+    private volatile boolean hasFailures;
 
     private final List<Agent> agents = new ArrayList<>();
     private final AtomicInteger nextAgent = new AtomicInteger();
@@ -77,6 +84,32 @@ public final class Passwords implements AutoCloseable {
     public boolean isRemembered(byte[] hash, String password) {
         // The length bounds the time on an event loop.
         return password.length() <= Bcrypt.MAX_BYTES && cache.tryGuess(hash, password);
+    }
+
+    /** Records whether a login has failed, for {@link #hasFailed}. */
+    public void recordLogin(String user, String password, boolean isWrong) {
+        int fingerprint = fingerprint(user, password);
+        if (isWrong) {
+            failures.set(Math.floorMod(fingerprint, failures.length()), fingerprint);
+            hasFailures = true;
+        } else {
+            failures.compareAndSet(Math.floorMod(fingerprint, failures.length()), fingerprint, 0);
+        }
+    }
+
+    /** Returns true if the last login with these credentials is known to have failed. Use it only to order logins. */
+    public boolean hasFailed(String user, String password) {
+        // A password thread has loaded the HMAC's classes before the first failure, so an event loop never does.
+        if (!hasFailures) {
+            return false;
+        }
+        int fingerprint = fingerprint(user, password);
+        return failures.get(Math.floorMod(fingerprint, failures.length())) == fingerprint;
+    }
+
+    private int fingerprint(String user, String password) {
+        return ByteBuffer.wrap(cache.mac((user + "\0").getBytes(UTF_8), password))
+                .getInt();
     }
 
     public int threads() {

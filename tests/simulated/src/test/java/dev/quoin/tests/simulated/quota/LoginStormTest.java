@@ -116,6 +116,18 @@ class LoginStormTest {
         assertThat(root.text()).isEmpty();
     }
 
+    @Test
+    void rootLogsInWhileManyConnectionsRepeatAWrongPasswordOfRoot() {
+        awaitAll(List.of(logIn(0, "root", "outdated")));
+        operator.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.7' max_writes_per_second: 1 }");
+        IntStream.range(0, 500).forEach(port -> logIn(port, "root", "outdated"));
+
+        RecordedCall root = logIn(9999, "root", "secret");
+        awaitAll(List.of(root));
+
+        assertThat(root.text()).isEmpty();
+    }
+
     private RecordedCall logIn(int port, String user, String password) {
         return new ApiCaller(fixture, "10.0.0.7:" + port, Map.of())
                 .begin(EtcdMethods.AUTHENTICATE, "name: '" + user + "' password: '" + password + "'");
