@@ -18,6 +18,7 @@ import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.fixture.RecordedCall;
 import dev.quoin.core.pipeline.RequestPipeline;
+import dev.quoin.core.response.Decoding;
 import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.node.AuthOptions;
 import dev.quoin.node.FeatureOptions;
@@ -277,7 +278,7 @@ class ExternalUsersTest {
         long revision = lastEntry().getHeader().getAuthRevision();
         assertThat(put(root)).isEmpty();
         assertThat(lastEntry().getHeader().getAuthRevision()).isEqualTo(revision);
-        member.run("the watch gets both puts", () -> stream.messages().size() == 3);
+        member.run("the watch gets both puts", () -> events(stream) == 2);
         addWatch(stream, 0);
         assertThat(lastResponse(stream).getWatchId()).isOne();
 
@@ -578,6 +579,14 @@ class ExternalUsersTest {
         RecordedCall stream = member.begin(EtcdMethods.WATCH, create(start), headers);
         runFor(1);
         return stream;
+    }
+
+    /** Counts events, because one response may hold several revisions. */
+    private static int events(RecordedCall stream) {
+        return stream.messages().stream()
+                .mapToInt(message ->
+                        Decoding.parse(() -> WatchResponse.parseFrom(message)).getEventsCount())
+                .sum();
     }
 
     private void addWatch(RecordedCall stream, long start) {
