@@ -72,6 +72,7 @@ import dev.quoin.protocol.error.EtcdError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -309,8 +310,8 @@ final class ConsensusParts {
         return leadership.successorAfterStall(candidates);
     }
 
-    List<BackupFault> backupFaults() {
-        return backup == null ? List.of() : backup.faults();
+    Optional<List<BackupFault>> backupFaults() {
+        return Optional.ofNullable(backup).map(ContinuousBackup::faults);
     }
 
     /** Transfers leadership before this member stops. */

@@ -76,7 +76,11 @@ final class CostFile {
             LOG.atWarn().addKeyValue("error", problem).log("dropping saved costs that cannot be read");
         }
         if (!isCurrent) {
-            rewrite(minutes.values());
+            try {
+                rewrite(minutes.values());
+            } catch (IOException e) {
+                LOG.atWarn().addKeyValue("error", e.toString()).log("cannot write the saved costs again");
+            }
         }
         return List.copyOf(minutes.values());
     }
@@ -88,7 +92,7 @@ final class CostFile {
         newest = -1;
         newestNumber = -1;
         for (CostSlot minute : minutes) {
-            save(minute);
+            write(minute);
         }
     }
 
@@ -97,6 +101,10 @@ final class CostFile {
         if (disk.room(directory) < MIN_FREE_BYTES) {
             throw new IOException("the volume of " + path + " is nearly full");
         }
+        write(minute);
+    }
+
+    private void write(CostSlot minute) throws IOException {
         if (seal == null) {
             seal = CostSlot.newSeal(disk.sealing());
         }

@@ -34,6 +34,8 @@ public final class CostJournal implements AutoCloseable {
     private final ProcessFile process;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile boolean isLoaded;
+    private volatile boolean isCrashKnown;
+    private volatile boolean wasCrashReported;
     private volatile boolean isClosed;
     private volatile @Nullable Crash crash;
 
@@ -57,9 +59,13 @@ public final class CostJournal implements AutoCloseable {
         agent.offer(() -> {
             List<CostSlot> minutes = new ArrayList<>();
             attempt(() -> minutes.addAll(costs.load()));
-            attempt(() -> crash =
-                    process.read(minutes.isEmpty() ? 0 : minutes.getLast().endMillis(), startMillis));
-            attempt(() -> process.write(ProcessFile.State.RUNNING, startMillis));
+            attempt(() -> {
+                crash = process.read(minutes.isEmpty() ? 0 : minutes.getLast().endMillis(), startMillis);
+                isCrashKnown = true;
+            });
+            if (!isClosed) {
+                attempt(() -> process.write(ProcessFile.State.RUNNING, startMillis));
+            }
             isLoaded = true;
             loaded.accept(minutes);
         });
@@ -88,9 +94,10 @@ public final class CostJournal implements AutoCloseable {
         long now = clock.wallMillis();
         if (!hasEnded.getAndSet(true)) {
             agent.offer(() -> {
-                // A member that has never started must keep the record of its predecessor.
-                if (isLoaded) {
-                    attempt(() -> process.write(state, now));
+                // A member whose start has failed must keep the record of its predecessor.
+                Crash unreported = wasCrashReported || state != ProcessFile.State.STOPPED ? null : crash;
+                if (isLoaded && !isClosed) {
+                    attempt(unreported == null ? () -> process.write(state, now) : () -> process.write(unreported));
                 }
             });
         }
@@ -103,13 +110,14 @@ public final class CostJournal implements AutoCloseable {
         }
     }
 
-    /** Returns true once {@link #crash} is known. */
-    public boolean isLoaded() {
-        return isLoaded;
+    /** Returns true once {@link #reportCrash} has a result. */
+    public boolean isCrashKnown() {
+        return isCrashKnown;
     }
 
-    /** Returns the crash that ended the previous process, if there was one. */
-    public Optional<Crash> crash() {
+    /** Returns the crash that ended the previous process, if there was one. A clean stop then clears it. */
+    public Optional<Crash> reportCrash() {
+        wasCrashReported = true;
         return Optional.ofNullable(crash);
     }
 

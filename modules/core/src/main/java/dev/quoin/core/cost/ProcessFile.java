@@ -79,6 +79,16 @@ final class ProcessFile {
         }
     }
 
+    /** Restores the record of a crash. */
+    void write(Crash crash) throws IOException {
+        write(crash.cause() == Crash.Cause.FATAL_ERROR ? State.FAILED : State.RUNNING, crash.aliveMillis());
+        if (crash.cause() == Crash.Cause.OUT_OF_MEMORY) {
+            try (DiskFile file = disk.open(path)) {
+                file.write(ByteBuffer.wrap(new byte[] {OUT_OF_MEMORY}), BYTES);
+            }
+        }
+    }
+
     private static int crc(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, CRC_AT);

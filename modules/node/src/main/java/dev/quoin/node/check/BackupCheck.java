@@ -3,6 +3,9 @@ package dev.quoin.node.check;
 import dev.quoin.backup.upload.BackupFault;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reports the faults of this member's continuous backup. */
 final class BackupCheck implements Check {
@@ -11,13 +14,36 @@ final class BackupCheck implements Check {
 
     private final MemberFacts facts;
 
+    /** The members that responded to the last round without a backup location. */
+    private volatile Set<Long> withoutBackup = Set.of();
+
     BackupCheck(MemberFacts facts) {
         this.facts = facts;
+        facts.exchange()
+                .afterRound(round -> withoutBackup = round.statuses().entrySet().stream()
+                        .filter(member -> !member.getValue().hasLocation())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     @Override
     public List<Problem> run() {
-        return facts.backup().get().stream().map(this::problem).toList();
+        long leader = facts.status().leaderId();
+        return facts.backup()
+                .get()
+                .map(faults -> withoutBackup.contains(leader)
+                        ? List.of(idleLeader(facts.names().of(leader)))
+                        : faults.stream().map(this::problem).toList())
+                .orElse(List.of());
+    }
+
+    private Problem idleLeader(String leader) {
+        return Problem.error(
+                "leader",
+                "The leader has no backup, so new writes are not backed up.",
+                "Member " + facts.name() + " has --backup-url, but only the leader uploads. Member " + leader
+                        + " leads, and lacks that flag or runs etcd.",
+                "Set --backup-url on all members, or move the leadership to a member that has it.");
     }
 
     private Problem problem(BackupFault fault) {

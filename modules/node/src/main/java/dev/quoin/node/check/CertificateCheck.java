@@ -24,7 +24,16 @@ final class CertificateCheck implements Check {
             List.of(Authenticator.Listener.CLIENT, Authenticator.Listener.PEER);
     private static final String RENEW = "Follow \"Renew certificates\" in docs/security.md. No restart is needed.";
 
+    /** cert-manager renews a certificate when 33% of its lifetime is left. */
+    private static final int RENEWED_SHARE = 5;
+
     private final MemberFacts facts;
+
+    /** The certificates of the previous run, and the lifetime of the one that was replaced last. */
+    private Set<X509Certificate> previous = Set.of();
+
+    private long renewedMillis;
+
     private final Streaks<Authenticator.Listener> rejected;
 
     CertificateCheck(MemberFacts facts) {
@@ -47,6 +56,10 @@ final class CertificateCheck implements Check {
             });
         }
         own.keySet().removeAll(authorities.keySet());
+        previous.stream()
+                .filter(certificate -> !own.containsKey(certificate))
+                .forEach(certificate -> renewedMillis = lifetimeMillis(certificate));
+        previous = own.keySet();
         List<Problem> problems = new ArrayList<>();
         own.forEach((certificate, sides) -> judge(certificate, sides, false).ifPresent(problems::add));
         authorities.forEach(
@@ -73,11 +86,23 @@ final class CertificateCheck implements Check {
     }
 
     @SuppressWarnings("JavaUtilDate") // Certificates have no other type of time.
+    private static long lifetimeMillis(X509Certificate certificate) {
+        return certificate.getNotAfter().getTime() - certificate.getNotBefore().getTime();
+    }
+
+    /** A short lifetime is normal once the member has seen a certificate of about that lifetime being renewed. */
+    private long warningMillis(X509Certificate certificate, boolean isAuthority) {
+        long lifetime = lifetimeMillis(certificate);
+        boolean isRenewed = !isAuthority && renewedMillis > 0 && renewedMillis <= 2 * lifetime;
+        return Math.min(WARNING_TIME.toMillis(), isRenewed ? lifetime / RENEWED_SHARE : Long.MAX_VALUE);
+    }
+
+    @SuppressWarnings("JavaUtilDate") // Certificates have no other type of time.
     private Optional<Problem> judge(X509Certificate certificate, Set<String> sides, boolean isAuthority) {
         long now = facts.clock().wallMillis();
         long from = certificate.getNotBefore().getTime();
         long until = certificate.getNotAfter().getTime();
-        if (now >= from && until - now >= WARNING_TIME.toMillis()) {
+        if (now >= from && until - now >= warningMillis(certificate, isAuthority)) {
             return Optional.empty();
         }
         String left = CheckText.duration(Duration.ofMillis(Math.abs(until - now)));

@@ -24,10 +24,10 @@ final class CrashCheck implements Check {
         if (journal.isEmpty() || facts.clock().nanoTime() - startNanos > SHOWN_FOR.toNanos()) {
             return List.of();
         }
-        if (!journal.get().isLoaded()) {
-            throw new IllegalStateException("the record of the previous process has not been read yet");
+        if (!journal.get().isCrashKnown()) {
+            throw new IllegalStateException("the record of the previous process has not been read");
         }
-        return journal.get().crash().stream().map(this::problem).toList();
+        return journal.get().reportCrash().stream().map(this::problem).toList();
     }
 
     private Problem problem(Crash crash) {

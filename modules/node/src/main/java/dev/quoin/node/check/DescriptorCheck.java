@@ -19,12 +19,13 @@ final class DescriptorCheck implements Check {
 
     @Override
     public List<Problem> run() {
-        if (runs++ % RUNS_PER_COUNT == 0) {
+        if (runs % RUNS_PER_COUNT == 0) {
             last = facts.machine().descriptors().stream()
                     .filter(use -> CheckText.percent(use.open(), use.limit()) >= WARNING_PERCENT)
                     .map(this::problem)
                     .toList();
         }
+        runs++;
         return last;
     }
 

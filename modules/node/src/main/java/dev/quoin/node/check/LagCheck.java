@@ -27,6 +27,9 @@ final class LagCheck implements Check {
     /** The commit index at each run, oldest first. Ages are counted in runs, so a pause of this process adds none. */
     private final Deque<Long> committed = new ArrayDeque<>();
 
+    private long term;
+    private long runsInTerm;
+
     LagCheck(MemberFacts facts) {
         this.facts = facts;
     }
@@ -34,6 +37,8 @@ final class LagCheck implements Check {
     @Override
     public List<Problem> run() {
         ConsensusStatus status = facts.status();
+        runsInTerm = status.term() == term ? runsInTerm + 1 : 0;
+        term = status.term();
         committed.add(status.commitIndex());
         if (committed.size() > MAX_SAMPLES) {
             committed.remove();
@@ -51,10 +56,12 @@ final class LagCheck implements Check {
     }
 
     private Optional<Problem> judge(ConsensusStatus status, long id, long index, long connectedNanos, String verb) {
-        long runs = committed.stream().filter(commit -> commit > index).count();
-        long lag = Math.min((runs - 1) * HealthChecks.INTERVAL_NANOS, connectedNanos);
+        long runs = committed.stream().filter(commit -> commit > index).count() - 1;
         // A new leader knows no index of a member until that member responds.
-        if (index == 0 || lag < (status.membership().voters().contains(id) ? MAX_LAG_NANOS : MAX_LEARNER_LAG_NANOS)) {
+        long lag = Math.min(
+                (index == 0 ? Math.min(runs, runsInTerm) : runs) * HealthChecks.INTERVAL_NANOS, connectedNanos);
+        boolean isVoter = status.membership().voters().contains(id);
+        if (lag < (isVoter ? MAX_LAG_NANOS : MAX_LEARNER_LAG_NANOS)) {
             return Optional.empty();
         }
         String name = facts.names().of(id);
@@ -64,7 +71,7 @@ final class LagCheck implements Check {
                 "It has not " + verb + " writes that were committed at least "
                         + CheckText.duration(Duration.ofNanos(lag)) + " ago. Its log index is " + index
                         + ", and the commit index is " + status.commitIndex() + ".",
-                "Check the disk, the CPU and the network of member " + name + ". Do not stop another member until it"
-                        + " has caught up."));
+                "Check the disk, the CPU and the network of member " + name + "."
+                        + (isVoter ? " Do not stop another member until it has caught up." : "")));
     }
 }

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reports a long queue for a lock or an election whose holder does not change.
+ * Reports a long queue for a lock whose holder does not change.
  *
  * <p>In etcd's recipe, each contender puts a key with its lease into one directory, and the oldest key holds the lock.
  * Every other contender then watches the key that precedes its own, so that watch starts at or after the creation of
@@ -94,7 +94,10 @@ final class LockQueueCheck implements Check {
                     .filter(directory -> mayWait(view, directory.getValue()))
                     .forEachOrdered(directory -> {
                         List<Contender> keys = contenders(view, directory.getKey());
-                        if (keys.size() > MIN_WAITERS && isQueue(keys, directory.getValue())) {
+                        // The key of an election has a value, and its leader is meant to stay.
+                        if (keys.size() > MIN_WAITERS
+                                && keys.getFirst().isEmpty
+                                && isQueue(keys, directory.getValue())) {
                             queues.put(keys.getFirst(), new Queue(directory.getKey(), keys.size() - 1));
                         }
                     });
@@ -166,7 +169,7 @@ final class LockQueueCheck implements Check {
         String lease = Long.toHexString(holder.lease);
         return Problem.warning(
                 directory,
-                queue.waiters + " clients wait for the lock or election " + directory + ", and its holder does not"
+                queue.waiters + " clients wait for the lock " + directory + ", and its holder does not"
                         + " release it.",
                 "The holder has the key " + CheckText.key(holder.key.getBytes(ISO_8859_1)) + " with lease " + lease
                         + ", and has kept them waiting for at least " + CheckText.duration(age) + "."
@@ -175,7 +178,7 @@ final class LockQueueCheck implements Check {
                                 .map(owner ->
                                         " The lease belongs to " + CheckText.client(owner.user(), owner.client()) + ".")
                                 .orElse(""),
-                "Check whether the holder hangs. If so, stop that program: the next client gets the lock when the lease"
+                "If the lock selects one active replica, this is normal. If the holder hangs, stop that program: the next client gets the lock when the lease"
                         + " expires. Do not revoke the lease while the holder may still be working.");
     }
 

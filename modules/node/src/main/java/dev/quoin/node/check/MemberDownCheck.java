@@ -67,7 +67,9 @@ final class MemberDownCheck implements Check {
                         + CheckText.cut(urls.stream().map(URI::toString).collect(Collectors.joining(", "))) + " for "
                         + CheckText.duration(age) + "."
                         + (facts.names().hasStarted(id) ? "" : " That member has never joined the cluster."),
-                "Start member " + name + ", or check its log, its peer certificate and the network. Do not stop another"
-                        + " member meanwhile.");
+                "Start member " + name + ", or check its log, its peer certificate and the network."
+                        + (facts.status().membership().voters().contains(id)
+                                ? " Do not stop another member meanwhile."
+                                : ""));
     }
 }

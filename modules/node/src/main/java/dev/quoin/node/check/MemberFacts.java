@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * The components from which the checks read. All are thread-safe.
  *
  * @param names the names of the members, which {@link HealthChecks} keeps current
- * @param backup returns the faults of the continuous backup
+ * @param backup returns the faults of the continuous backup, if the member has one
  * @param journal returns the record of the previous process, if the member keeps one
  * @param machineSource returns the facts that the server provides
  */
@@ -37,7 +37,7 @@ public record MemberFacts(
         CompactionOptions compaction,
         WatchSurvey watches,
         CostTable costs,
-        Supplier<List<BackupFault>> backup,
+        Supplier<Optional<List<BackupFault>>> backup,
         Supplier<Optional<CostJournal>> journal,
         Supplier<MachineFacts> machineSource) {
     /** Returns this member's name. */

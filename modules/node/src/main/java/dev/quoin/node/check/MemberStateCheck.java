@@ -9,6 +9,9 @@ final class MemberStateCheck implements Check {
     private static final Duration MIN_IMPAIRED_AGE = Duration.ofSeconds(16);
     private static final Duration MIN_SLOW_AGE = Duration.ofSeconds(26);
 
+    /** A new learner first loads the whole store. */
+    private static final Duration MIN_TRAILING_LEARNER_AGE = Duration.ofMinutes(10);
+
     private final MemberFacts facts;
     private final Streaks<String> streaks;
 
@@ -21,13 +24,13 @@ final class MemberStateCheck implements Check {
     public List<Problem> run() {
         Condition condition = facts.health().condition();
         String fault = facts.health().describeFault();
-        // A learner that only trails is left to the check for lag, which gives it time to load the store.
         boolean isLearner =
                 !facts.status().membership().voters().contains(facts.context().id());
-        boolean isImpaired = condition.isImpaired() && !(isLearner && fault.isEmpty());
+        boolean isImpaired = condition.isImpaired();
+        Duration minAge = isLearner && fault.isEmpty() ? MIN_TRAILING_LEARNER_AGE : MIN_IMPAIRED_AGE;
         boolean isSlow = condition.has(Condition.Cause.SLOW) && !isLearner;
         String name = facts.name();
-        return streaks.lasted("", isImpaired || isSlow, isImpaired ? MIN_IMPAIRED_AGE : MIN_SLOW_AGE).stream()
+        return streaks.lasted("", isImpaired || isSlow, isImpaired ? minAge : MIN_SLOW_AGE).stream()
                 .map(age -> Problem.warning(
                                 name,
                                 "Member " + name + " " + describe(condition) + ".",

@@ -27,6 +27,8 @@ final class ProcessFacts implements MachineFacts {
     /** False in an embedded member, whose process also has the connections and files of other members. */
     private final boolean ownsProcess;
 
+    private volatile boolean hasCountedDescriptors;
+
     ProcessFacts(List<Path> directories, Authenticator authenticator, PrometheusMeters meters, boolean ownsProcess) {
         this.directories = directories.stream().map(Path::toAbsolutePath).toList();
         this.authenticator = authenticator;
@@ -58,10 +60,18 @@ final class ProcessFacts implements MachineFacts {
 
     @Override
     public Optional<DescriptorUse> descriptors() {
-        long limit = ownsProcess ? (long) meters.read("process_max_fds") : 0;
-        return limit <= 0
-                ? Optional.empty()
-                : Optional.of(new DescriptorUse((long) meters.read("process_open_fds"), limit));
+        if (!ownsProcess) {
+            return Optional.empty();
+        }
+        double limit = meters.read("process_max_fds");
+        double open = meters.read("process_open_fds");
+        boolean isKnown = limit > 0 && open > 0;
+        // Reading the counts needs a descriptor too.
+        if (!isKnown && hasCountedDescriptors) {
+            throw new IllegalStateException("cannot count the open files; the process may have reached its limit");
+        }
+        hasCountedDescriptors = isKnown;
+        return isKnown ? Optional.of(new DescriptorUse((long) open, (long) limit)) : Optional.empty();
     }
 
     @Override

@@ -302,6 +302,31 @@ class HealthChecksTest {
     }
 
     @Test
+    void reportsALeaderWithoutABackup() {
+        start();
+        cluster.archive = new MemoryArchive();
+        follower.restart();
+        cluster.run(PROMPT);
+
+        assertThat(await(follower, NamedCheck.BACKUP).getSummary()).startsWith("The leader has no backup");
+    }
+
+    @Test
+    void acceptsAnElectionWithManyCandidates() {
+        start();
+        for (int lease = 1; lease <= 15; lease++) {
+            call(leader, EtcdMethods.LEASE_GRANT, "TTL: 3600 ID: " + lease);
+            leader.begin(
+                    EtcdMethods.ELECTION_CAMPAIGN,
+                    request(EtcdMethods.ELECTION_CAMPAIGN, "name: 'primary' value: 'node' lease: " + lease),
+                    Map.of());
+            cluster.run(Duration.ofMillis(100));
+        }
+
+        staysHealthy(60, () -> {});
+    }
+
+    @Test
     void reportsAWatcherThatDoesNotReadButNotOneThatPauses() {
         start();
         RecordedCall watch = follower.beginFrom(
@@ -352,7 +377,7 @@ class HealthChecksTest {
 
         CheckResult result = await(cluster.machines.get(1), NamedCheck.LOCK_QUEUE);
 
-        assertThat(result.getSummary()).startsWith("29 clients wait for the lock or election \"jobs/\"");
+        assertThat(result.getSummary()).startsWith("29 clients wait for the lock \"jobs/\"");
         assertThat(result.getEvidence())
                 .contains(
                         "\"jobs/" + (isClientSide ? 99 : 1) + "\" with lease 1,", "The lease belongs to the client at");

@@ -101,6 +101,16 @@ class SavedCostsTest {
     }
 
     @Test
+    void startThatStopsBeforeItsFirstCheckKeepsTheCrash() throws IOException {
+        member.restart();
+        cluster.run(Duration.ofMillis(200));
+        await(member.node()::recordStop);
+        restart();
+
+        assertThat(crash().getSummary()).contains("crashed");
+    }
+
+    @Test
     void cleanStopKeepsTheUnfinishedMinuteAndIsNoCrash() throws IOException {
         member.put("/last/key", "v").response();
         await(member.node()::recordStop);
