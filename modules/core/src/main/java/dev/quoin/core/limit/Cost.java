@@ -34,17 +34,22 @@ record Cost(int reads, int writes) {
     }
 
     /**
-     * Returns the cost of a request whose method has this least cost. A write includes reading one key, as with
-     * {@code prev_kv}. A limit for lists therefore spares the updates of Kubernetes, which read the key if they fail.
+     * Returns the cost of a request whose method has this least cost. A transaction that writes if it succeeds may read
+     * one key for free, as with {@code prev_kv}. A limit for lists therefore spares the updates of Kubernetes.
      */
     Cost forRequest(Message request) {
         if (!(request instanceof TxnRequest txn)) {
             return this;
         }
         Cost all = ofLargerBranch(txn, true);
-        return TxnExecution.isReadOnly(txn)
-                ? all.max(READ)
-                : new Cost(all.reads - 1, 1).max(ofLargerBranch(txn, false));
+        return writesOnSuccess(txn)
+                ? new Cost(all.reads - 1, 1).max(ofLargerBranch(txn, false))
+                : all.max(all.writes == 0 ? READ : NONE).max(TxnExecution.isReadOnly(txn) ? NONE : WRITE);
+    }
+
+    private static boolean writesOnSuccess(TxnRequest txn) {
+        return txn.getSuccessList().stream()
+                .anyMatch(op -> op.hasRequestTxn() ? writesOnSuccess(op.getRequestTxn()) : of(op, false).writes > 0);
     }
 
     private static Cost ofLargerBranch(TxnRequest txn, boolean countsGets) {

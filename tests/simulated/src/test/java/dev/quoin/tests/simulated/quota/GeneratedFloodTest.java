@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("full")
 class GeneratedFloodTest {
-    private static final int SHAPES = 16;
+    private static final int SHAPES = 19;
     private static final int KEYS = 300;
     private static final int STEPS = 60;
     private static final int STEPS_IN_10_SECONDS = 40;
@@ -104,6 +104,21 @@ class GeneratedFloodTest {
         assertThat(mostIn10Seconds(reads)).as("reads of seed %d", seed).isLessThanOrEqualTo(20 * rate);
         assertThat(mostIn10Seconds(writes)).as("writes of seed %d", seed).isLessThanOrEqualTo(20 * rate);
         assertThat(reads.getLast() + writes.getLast()).as("progress").isGreaterThan(5 * rate);
+    }
+
+    /** With both rates, a read that counts as a write would go unnoticed. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noShapeGetsMoreThanTwiceTheOnlyRate(long seed) {
+        random = new SplittableRandom(seed);
+        boolean isRead = shape((int) (seed % SHAPES)).reads > 0;
+        int rate = random.nextInt(1, 13);
+        limit((isRead ? "max_reads_per_second: " : "max_writes_per_second: ") + rate);
+        List<Integer> totals = new ArrayList<>(List.of(0));
+
+        flood(seed, () -> totals.add(served(isRead ? Shape::reads : Shape::writes)));
+
+        assertThat(mostIn10Seconds(totals)).as("seed %d", seed).isLessThanOrEqualTo(20 * rate);
     }
 
     @ParameterizedTest
@@ -199,6 +214,12 @@ class GeneratedFloodTest {
                 yield txn(gets + " success { request_delete_range { " + deletion + " } }", count - 1, 1);
             }
             case 14 -> txn(repeat(count, "compare { key: '/%d' range_end: '0' target: VERSION }"), count, 0);
+            case 15 -> txn(nested(1, "success { request_range { " + key + " } }"), 1, 0);
+            case 16 -> {
+                String get = "success { request_range { " + key + " } }";
+                yield txn(nested(0, get + " failure { request_put { key: 'never' } }"), 1, 0);
+            }
+            case 17 -> txn(nested(0, "compare { " + key + " target: VALUE }"), 1, 0);
             default ->
                 switch (random.nextInt(5)) {
                     case 0 -> new Shape(EtcdMethods.LEASE_TIME_TO_LIVE, "ID: 1000 keys: true", 1, 0);
@@ -208,6 +229,12 @@ class GeneratedFloodTest {
                     default -> new Shape(EtcdMethods.ELECTION_LEADER, "name: '/leased'", 1, 0);
                 };
         };
+    }
+
+    /** Wraps a transaction in a random number of others. */
+    private String nested(int minDepth, String txn) {
+        int depth = random.nextInt(minDepth, 3);
+        return "success { request_txn { ".repeat(depth) + txn + " } }".repeat(depth);
     }
 
     private static Shape txn(String text, int reads, int writes) {
