@@ -11,12 +11,15 @@ import dev.quoin.protocol.rpc.WatchRequest;
  * etcd3 never creates another watch. Used by the hub.
  *
  * <p>A stream without watches ends with an error, after which the client tries again. On a stream with watches, the new
- * one waits until it fits, so that the others continue. If the client sends a further watch meanwhile, that stream ends
- * too: python-etcd3 does so after a timeout, and would take the late response for that of the further watch.
+ * one waits until it fits, so that the others continue. After 30 s that stream ends too, because the libraries for
+ * Python and Node.js send no further watch meanwhile, and report no error. It also ends if the client does send one:
+ * python-etcd3 does so after a timeout, and would take the late response for that of the further watch.
  */
 final class DeferredWatches {
     /** Also delays the end of a stream, so that a client that reopens it at once causes little load. */
     private static final long RETRY_NANOS = 1_000_000_000L;
+
+    private static final int MAX_TRIES = 30;
     /** A deferred request is in no heap account. */
     private static final int MAX_BYTES = 1024;
 
@@ -27,14 +30,16 @@ final class DeferredWatches {
     }
 
     void defer(WatchStream stream, WatchCreateRequest request, String reason) {
-        stream.isDeferring = true;
-        stream.deferred = stream.watchers.isEmpty() || request.getSerializedSize() > MAX_BYTES ? null : request;
-        agent.schedule(RETRY_NANOS, () -> {
+        stream.deferrals++;
+        boolean mayWait =
+                !stream.watchers.isEmpty() && request.getSerializedSize() <= MAX_BYTES && stream.deferrals < MAX_TRIES;
+        stream.deferred = mayWait ? request : null;
+        stream.deferralTimer = agent.schedule(RETRY_NANOS, () -> {
             WatchCreateRequest deferred = stream.deferred;
             if (deferred == null) {
                 stream.fail(LimitCodes.of(stream.call()), reason);
             } else {
-                stream.isDeferring = false;
+                stream.deferralTimer = null;
                 stream.deferred = null;
                 stream.repeat(
                         WatchRequest.newBuilder().setCreateRequest(deferred).build());
@@ -45,6 +50,20 @@ final class DeferredWatches {
     /** Returns true if a new watch must be dropped, because an earlier one has no response. The stream then ends. */
     boolean dropsNewWatch(WatchStream stream) {
         stream.deferred = null;
-        return stream.isDeferring;
+        return stream.deferralTimer != null;
+    }
+
+    /** Drops the waiting watch and returns true, if the client has given it this ID. */
+    boolean cancel(WatchStream stream, long id) {
+        WatchCreateRequest deferred = stream.deferred;
+        Agent.Timer timer = stream.deferralTimer;
+        if (deferred == null || timer == null || id == 0 || deferred.getWatchId() != id) {
+            return false;
+        }
+        timer.cancel();
+        stream.deferralTimer = null;
+        stream.deferred = null;
+        stream.deferrals = 0;
+        return true;
     }
 }

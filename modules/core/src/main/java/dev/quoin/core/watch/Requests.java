@@ -77,6 +77,7 @@ final class Requests {
                 return;
             }
         }
+        stream.deferrals = 0;
         if (refusal != null) {
             responses.refused(stream, store.revision(), refusal);
             return;
@@ -143,6 +144,10 @@ final class Requests {
         Watcher watcher = stream.watchers.get(id);
         if (watcher != null) {
             watchers.remove(watcher);
+            responses.canceled(stream, id, store.revision());
+        } else if (deferred.cancel(stream, id)) {
+            // etcd would have sent both responses, and a client may match them to its requests by their order.
+            responses.created(stream, id, store.revision());
             responses.canceled(stream, id, store.revision());
         }
     }

@@ -7,6 +7,7 @@ import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.response.LimitCodes;
 import dev.quoin.core.response.Resumable;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.error.EtcdError;
@@ -92,8 +93,10 @@ final class WatchStream implements CallListener, Resumable {
     /** The revision of the last response to a progress request. */
     long progressRevision;
 
-    /** True while a watch above a limit has no response; see {@link DeferredWatches}. */
-    boolean isDeferring;
+    /** Set while a watch above a limit has no response; see {@link DeferredWatches}. */
+    Agent.@Nullable Timer deferralTimer;
+    /** The number of times that this watch has not fit. */
+    int deferrals;
     /** That watch, or null if the stream is about to end. */
     @Nullable
     WatchCreateRequest deferred;
@@ -122,7 +125,7 @@ final class WatchStream implements CallListener, Resumable {
         }
         if (!budget.take(size, isReserved)) {
             fail(
-                    StatusCode.RESOURCE_EXHAUSTED,
+                    LimitCodes.of(call),
                     EtcdError.REQUEST_TOO_MANY_REQUESTS.text() + ": too many large watch requests are waiting");
             return;
         }

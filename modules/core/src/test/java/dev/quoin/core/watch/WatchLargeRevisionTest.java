@@ -265,7 +265,8 @@ class WatchLargeRevisionTest {
             stalled.clientSends(WatchFixture.createRequest(key("k".repeat(500_000))));
         }
         fixture.settle();
-        assertThat(stalled.status()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
+        assertThat(stalled.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(stalled.statusText()).contains("too many large watch requests");
         assertThat(fixture.create(fixture.stream(), key("k".repeat(500_000))))
                 .extracting(WatchResponse::getCanceled)
                 .containsExactly(false);
