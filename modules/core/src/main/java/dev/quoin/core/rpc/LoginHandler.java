@@ -1,6 +1,7 @@
 package dev.quoin.core.rpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.core.auth.identity.Authentication;
@@ -11,6 +12,7 @@ import dev.quoin.core.auth.state.AuthRows;
 import dev.quoin.core.auth.token.TokenException;
 import dev.quoin.core.auth.token.Tokens;
 import dev.quoin.core.caller.Caller;
+import dev.quoin.core.health.ClientType;
 import dev.quoin.core.propose.Proposal;
 import dev.quoin.core.propose.Proposer;
 import dev.quoin.core.read.LinearizableReads;
@@ -18,6 +20,7 @@ import dev.quoin.core.response.CallQueue;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.response.LimitCodes;
 import dev.quoin.core.response.Outcome;
 import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.Store;
@@ -61,6 +64,8 @@ public final class LoginHandler {
     private final CallQueue signatures;
 
     private final BiPredicate<Call, AuthenticateRequest> external;
+    private final RefusalLog refusals = new RefusalLog();
+    private final Clock clock;
 
     /** Creates the login handler. After a read barrier, {@code external} returns true if it takes over a login. */
     public LoginHandler(
@@ -74,6 +79,7 @@ public final class LoginHandler {
             CallQueue.Limits limits,
             BiPredicate<Call, AuthenticateRequest> external) {
         this.external = external;
+        this.clock = limits.clock();
         this.checks = new LoginQueue(passwords, limits);
         this.signatures = new CallQueue(limits, passwords.threads(), passwords::offer);
         this.requests = requests;
@@ -96,13 +102,35 @@ public final class LoginHandler {
 
     void logIn(Call call, ByteBuffer message) {
         AuthenticateRequest request = Decoding.parse(() -> AuthenticateRequest.parseFrom(message));
-        Call charged = ChargedCall.of(call, requests, request.getSerializedSize());
-        Attempt attempt = new Attempt(charged, request);
-        reads.begin(charged, () -> {
-            if (!external.test(charged, request)) {
-                attempt.check();
+        Call login = ClientType.isPersistent(call) ? new RepeatableLogin(call) : call;
+        try {
+            Call charged = ChargedCall.of(login, requests, request.getSerializedSize());
+            Attempt attempt = new Attempt(charged, request);
+            reads.begin(charged, () -> {
+                if (!external.test(charged, request)) {
+                    attempt.check();
+                }
+            });
+        } catch (RequestException e) {
+            CallResponses.fail(login, e);
+        }
+    }
+
+    /** A login of Go's client. Every queue and budget on its way refuses it with an error that the client survives. */
+    private final class RepeatableLogin extends ForwardedCall {
+        RepeatableLogin(Call call) {
+            super(call);
+        }
+
+        @Override
+        public void close(StatusCode code, String text) {
+            if (code == StatusCode.RESOURCE_EXHAUSTED) {
+                refusals.ended(call, code, text, clock.nanoTime());
+                LimitCodes.fail(call, text);
+            } else {
+                call.close(code, text);
             }
-        });
+        }
     }
 
     private final class Attempt {
@@ -110,6 +138,7 @@ public final class LoginHandler {
         private final AuthenticateRequest request;
         private String passwordId = "";
         private int tries;
+        private boolean hasSharedWrongPassword;
 
         Attempt(Call call, AuthenticateRequest request) {
             this.call = call;
@@ -125,7 +154,7 @@ public final class LoginHandler {
 
         /** Skips the queue, so that other users' wrong passwords do not delay the login. */
         private boolean tryRememberedPassword() {
-            User user = tries == 1 && authentication.isOn() && !tokens.isCrowded() ? readUser() : null;
+            User user = tries == 1 && authentication.isOn() && !tokens.isCrowded(request.getName()) ? readUser() : null;
             if (user == null
                     || user.getOptions().getNoPassword()
                     || !passwords.isRemembered(user.getPassword().toByteArray(), request.getPassword())) {
@@ -154,7 +183,31 @@ public final class LoginHandler {
             }
             passwordId = user == null ? "" : PasswordVersion.idOf(user);
             byte[] hash = user == null ? null : user.getPassword().toByteArray();
-            boolean matches = passwords.matches(hash, request.getPassword(), !tokens.isCrowded());
+            String name = request.getName();
+            String password = request.getPassword();
+            boolean mayUseCache = !tokens.isCrowded(name);
+            if (!mayUseCache || hasSharedWrongPassword || passwords.hasFailed(name, password)) {
+                checked(passwords.matches(hash, password, mayUseCache));
+            } else {
+                passwords.matchOrShare(name, hash, password, this::checked, this::shared);
+            }
+        }
+
+        /** Adopts the result of an equal login's check. A wrong password waits for a check of its own. */
+        private void shared(boolean matches) {
+            try {
+                if (matches) {
+                    checked(true);
+                } else {
+                    hasSharedWrongPassword = true;
+                    checks.submit(call, request, this::begin);
+                }
+            } catch (RuntimeException e) {
+                CallResponses.fail(call, e);
+            }
+        }
+
+        private void checked(boolean matches) {
             passwords.recordLogin(request.getName(), request.getPassword(), !matches);
             if (!matches) {
                 LOG.atWarn()

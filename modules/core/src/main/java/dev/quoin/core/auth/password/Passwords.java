@@ -2,6 +2,7 @@ package dev.quoin.core.auth.password;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Host;
 import dev.quoin.api.host.Meters;
@@ -10,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,7 @@ public final class Passwords implements AutoCloseable {
     private final Bcrypt bcrypt;
     private final PasswordCache cache;
     private final Meters.Counter bcryptChecks;
-    /** Selected by the HMAC of the credentials, so that equal logins on two threads share one bcrypt run. */
-    private final Object[] locks = Stream.generate(Object::new).limit(256).toArray();
+    private final RunningChecks running = new RunningChecks();
 
     /** The fingerprints of credentials that have failed. A later failure may overwrite one. */
     private final AtomicIntegerArray failures = new AtomicIntegerArray(1024);
@@ -64,20 +64,32 @@ public final class Passwords implements AutoCloseable {
     /** Checks a password on a password thread. A mismatch takes equally long if the user is unknown and has no hash. */
     public boolean matches(byte @Nullable [] hash, String password, boolean mayUseCache) {
         byte[] mac = cache.mac(hash == null ? new byte[0] : hash, password);
-        synchronized (locks[Byte.toUnsignedInt(mac[0])]) {
-            if (hash == null) {
-                bcryptChecks.increment();
-                bcrypt.dummyCheck(password);
-                return false;
-            }
-            if (mayUseCache && cache.contains(hash, mac)) {
-                return true;
-            }
+        if (hash == null) {
             bcryptChecks.increment();
-            boolean matches = bcrypt.matches(hash, password);
-            cache.checked(hash, mac, matches);
-            return matches;
+            bcrypt.dummyCheck(password);
+            return false;
         }
+        if (mayUseCache && cache.contains(hash, mac)) {
+            return true;
+        }
+        bcryptChecks.increment();
+        boolean matches = bcrypt.matches(hash, password);
+        cache.checked(hash, mac, matches);
+        return matches;
+    }
+
+    /**
+     * Like {@link #matches} with the cache, unless another thread is checking the same credentials. This method then
+     * returns at once, and that thread passes its result to {@code onShared}, which must not throw.
+     */
+    public void matchOrShare(
+            String user,
+            byte @Nullable [] hash,
+            String password,
+            Consumer<Boolean> onChecked,
+            Consumer<Boolean> onShared) {
+        ByteString mac = ByteString.copyFrom(cache.mac(hash == null ? new byte[0] : hash, password));
+        running.runOrAttach(List.of(user, mac), () -> matches(hash, password, true), onChecked, onShared);
     }
 
     /** Returns true if a password is known to match, and false if a check must decide. Never blocks. */

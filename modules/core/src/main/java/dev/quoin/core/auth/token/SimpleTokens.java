@@ -8,6 +8,7 @@ import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.error.EtcdError;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ final class SimpleTokens implements Tokens {
     private final RandomGenerator random;
     private final long ttlNanos;
     private final Map<String, Held> tokens = new ConcurrentHashMap<>();
+    /** The number of tokens of each user who has any. */
+    private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+
     private final Agent sweeper;
     private volatile boolean on;
 
@@ -52,9 +56,11 @@ final class SimpleTokens implements Tokens {
         return RandomParts.next(random);
     }
 
+    /** A user is crowded with 1/3 as many tokens as remain free, and every user if 75% of all tokens are in use. */
     @Override
-    public boolean isCrowded() {
-        return tokens.size() >= MAX_TOKENS / 4;
+    public boolean isCrowded(String user) {
+        int free = MAX_TOKENS - tokens.size();
+        return free <= Math.max(MAX_TOKENS / 4, 3 * counts.getOrDefault(user, 0));
     }
 
     @Override
@@ -62,7 +68,11 @@ final class SimpleTokens implements Tokens {
         String token = randomPart + "." + Long.toUnsignedString(index);
         // etcd and earlier releases log no random part unless they use simple tokens. Anyone could guess that token.
         if (on && !randomPart.isEmpty()) {
-            tokens.put(token, new Held(user, clock.nanoTime() + ttlNanos));
+            count(user, 1);
+            Held replaced = tokens.put(token, new Held(user, clock.nanoTime() + ttlNanos));
+            if (replaced != null) {
+                count(replaced.user, -1);
+            }
         }
         return token;
     }
@@ -113,17 +123,29 @@ final class SimpleTokens implements Tokens {
     @Override
     public void disabled() {
         on = false;
-        tokens.clear();
+        removeIf(_ -> true);
     }
 
     @Override
     public void invalidate(String user) {
-        tokens.values().removeIf(held -> held.user.equals(user));
+        removeIf(held -> held.user.equals(user));
+    }
+
+    private void removeIf(Predicate<Held> isInvalid) {
+        tokens.forEach((token, held) -> {
+            if (isInvalid.test(held) && tokens.remove(token, held)) {
+                count(held.user, -1);
+            }
+        });
+    }
+
+    private void count(String user, int change) {
+        counts.merge(user, change, (old, more) -> old + more == 0 ? null : old + more);
     }
 
     private void sweep() {
         long now = clock.nanoTime();
-        tokens.values().removeIf(held -> now - held.end > 0);
+        removeIf(held -> now - held.end > 0);
         sweeper.schedule(SWEEP_NANOS, this::sweep);
     }
 

@@ -14,10 +14,10 @@ public interface Tokens extends AutoCloseable {
     String generateRandomPart();
 
     /**
-     * Returns true if so many tokens are valid that logins must be slow. Remembered passwords would otherwise let one
-     * client use up all tokens within a minute, and lock everybody out.
+     * Returns true if so many tokens are valid that a user's logins must be slow. Remembered passwords would otherwise
+     * let one client use up all tokens within a minute, and lock everybody out.
      */
-    default boolean isCrowded() {
+    default boolean isCrowded(String user) {
         return false;
     }
 

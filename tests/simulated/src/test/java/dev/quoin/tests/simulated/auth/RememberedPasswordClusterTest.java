@@ -11,6 +11,7 @@ import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.protocol.rpc.AuthenticateResponse;
 import dev.quoin.tests.simulated.fixture.SimulatedCluster;
 import dev.quoin.tests.simulated.fixture.SimulatedCluster.Machine;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,52 @@ class RememberedPasswordClusterTest {
             assertThat(logins).extracting(RecordedCall::text).containsOnly(EtcdError.AUTH_FAILED.text());
             assertThat(call(members.getFirst(), EtcdMethods.AUTHENTICATE, NEW).isOk())
                     .isTrue();
+        }
+    }
+
+    @Test
+    void changeThatASnapshotDeliversEndsTheRememberedPassword() throws Exception {
+        try (SimulatedCluster cluster = new SimulatedCluster(3, ClusterOptions.DEFAULT)) {
+            cluster.raftFlags = Map.of("snapshot-count", "1", "snapshot-catchup-entries", "1");
+            cluster.start();
+            Machine leader = cluster.leader();
+            Machine follower = cluster.followers().getFirst();
+            call(leader, EtcdMethods.AUTH_USER_ADD, OLD + " options {}").response();
+            call(leader, EtcdMethods.AUTH_USER_GRANT_ROLE, "user: 'root' role: 'root'")
+                    .response();
+            call(leader, EtcdMethods.AUTH_ENABLE, "").response();
+            // The leader first trims its log after 60 s, and the password must still be remembered then.
+            cluster.simulation.runFor(Duration.ofSeconds(30));
+            String token = AuthenticateResponse.parseFrom(
+                            call(follower, EtcdMethods.AUTHENTICATE, OLD).response())
+                    .getToken();
+            long rememberedAt = cluster.simulation.now();
+            int snapshots = follower.data.snapshots;
+
+            cluster.network.isolate(
+                    follower.id(),
+                    List.of(leader.id(), cluster.followers().getLast().id()));
+            EtcdMethods change = EtcdMethods.AUTH_USER_CHANGE_PASSWORD;
+            leader.call(change, parse(change, NEW), Map.of("token", token)).response();
+            long changedAt = leader.status().lastIndex();
+            for (int i = 0; i < 10; i++) {
+                call(leader, EtcdMethods.AUTHENTICATE, NEW).response();
+            }
+            cluster.runUntil(
+                    "the leader has trimmed its log", () -> leader.status().firstIndex() > changedAt + 1);
+            cluster.network.mend();
+            cluster.runUntil(
+                    "the follower has caught up",
+                    () -> follower.status().appliedIndex() == leader.status().lastIndex());
+
+            assertThat(follower.data.snapshots).isGreaterThan(snapshots);
+            Message old = parse(EtcdMethods.AUTHENTICATE, OLD);
+            RecordedCall login = follower.call(EtcdMethods.AUTHENTICATE, old, Map.of("quoin-local-only", "true"));
+            assertThat(login.text()).isEqualTo(EtcdError.AUTH_FAILED.text());
+            assertThat(cluster.simulation.now() - rememberedAt)
+                    .as("the virtual age of the remembered password")
+                    .isLessThan(60_000_000_000L);
+            assertThat(call(follower, EtcdMethods.AUTHENTICATE, NEW).isOk()).isTrue();
         }
     }
 
