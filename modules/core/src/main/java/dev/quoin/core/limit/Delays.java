@@ -44,7 +44,7 @@ record Delays(ClientLimits limits, Passwords passwords, WaitingMemory memory, Tu
                 : Math.clamp((deadline - limits.clock().nanoTime()) / 4 * 3, 0, MAX_WAIT_NANOS);
     }
 
-    /** Waits for the turns of a request. A patient request waits until its call is canceled. */
+    /** Waits for the turns of a request. A patient request waits until its call ends. */
     void await(
             Call call,
             List<ClientLimit> rules,
@@ -59,7 +59,7 @@ record Delays(ClientLimits limits, Passwords passwords, WaitingMemory memory, Tu
         List<Integer> groups = request instanceof AuthenticateRequest login
                 ? LoginQueue.groups(call, login, passwords)
                 : Groups.of(call, request, maxWait < MAX_WAIT_NANOS, isPatient);
-        long giveUpAt = isPatient ? Long.MAX_VALUE : limits.clock().nanoTime() + maxWait;
+        long giveUpAt = isPatient ? call.deadlineNanos() : limits.clock().nanoTime() + maxWait;
         turns.await(new Turns.Request(call, groups, bytes, giveUpAt, outcome), charges);
     }
 

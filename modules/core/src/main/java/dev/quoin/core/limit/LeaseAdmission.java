@@ -24,16 +24,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * up which of the client's leases still exist, so that revocations and expiries need no bookkeeping. Thread-safe.
  */
 record LeaseAdmission(Store store, Delays delays) {
-    /** Returns a handler that passes the grants within the rules to {@code next}. */
-    UnaryHandler before(UnaryHandler next, List<ClientLimit> rules) {
-        return (call, request) -> {
-            if (!tryGrant(call, request, rules, next)) {
-                grantAfterPruning(call, request, rules, next);
-            }
-        };
-    }
-
-    private void grantAfterPruning(Call call, ByteBuffer request, List<ClientLimit> rules, UnaryHandler next) {
+    /** Passes a grant to {@code next} if it is within the rules. */
+    void admit(Call call, ByteBuffer request, List<ClientLimit> rules, UnaryHandler next) {
+        if (tryGrant(call, request, rules, next)) {
+            return;
+        }
         Delays.Held held = delays.hold(rules, request);
         if (held == null) {
             delays.reject(call, rules, Refusal.LEASES);

@@ -19,7 +19,9 @@ import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.wire.Nesting;
 import dev.quoin.core.wire.PlainEncoding;
+import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
+import dev.quoin.protocol.rpc.AuthenticateRequest;
 import dev.quoin.protocol.rpc.RangeRequest;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -73,24 +75,23 @@ public final class LimitStage {
                 ? (call, request) -> next.handle(new ContendingCall(call, userOf(call)), request)
                 : next;
         return (call, request) -> {
-            if (limits.isEmpty()) {
+            List<ClientLimit> rules = limits.isEmpty() ? List.of() : rulesOf(method, call);
+            if (rules.isEmpty()) {
                 handler.handle(call, request);
             } else {
-                admit(method, least, call, request, handler);
+                admit(method, least, rules, call, request, handler);
             }
         };
     }
 
-    private void admit(EtcdMethods method, Cost least, Call call, ByteBuffer bytes, UnaryHandler next) {
-        List<ClientLimit> rules = rulesOf(method, call);
-        if (rules.isEmpty()) {
-            next.handle(call, bytes);
-            return;
-        }
+    private void admit(
+            EtcdMethods method, Cost least, List<ClientLimit> rules, Call call, ByteBuffer bytes, UnaryHandler next) {
         Message request = decode(method, bytes);
-        UnaryHandler handler = method == EtcdMethods.LEASE_GRANT ? leases.before(next, rules) : next;
+        UnaryHandler handler = method == EtcdMethods.LEASE_GRANT ? (c, b) -> leases.admit(c, b, rules, next) : next;
         List<Turns.Charge> charges = Turns.Charge.of(rules, least.forRequest(request));
-        if (isBlocked(method, rules, request) && !awaitsPredecessor(request)) {
+        if (request instanceof AuthenticateRequest login && login.getName().equals("root")) {
+            handler.handle(payingForFailure(call, rules, charges, login), bytes);
+        } else if (Refusal.isBlocked(rules) && !passesBlock(request) && !awaitsPredecessor(request)) {
             delays.reject(call, rules, Refusal.BLOCKED);
         } else if (charges.stream().anyMatch(charge -> charge.rate().isExceededBy(charge.operations()))) {
             delays.reject(call, rules, Refusal.SIZE);
@@ -99,10 +100,24 @@ public final class LimitStage {
         } else {
             // Keep only the bytes, because a decoded transaction can be many times larger.
             ByteBuffer copy = Delays.copy(bytes);
-            boolean isPatient = awaitsPredecessor(request) || releases.includes(request);
+            boolean isPatient = awaitsPredecessor(request) || passesBlock(request);
             Consumer<Boolean> outcome = hasTurn -> resume(method, call, copy, hasTurn, handler);
             delays.await(call, rules, charges, request, copy.remaining(), isPatient, outcome);
         }
+    }
+
+    /** Charges a login of root only after a wrong password, so that no flood keeps an operator from a rule. */
+    private Call payingForFailure(Call login, List<ClientLimit> rules, List<Turns.Charge> charges, Message request) {
+        return new ForwardedCall(login) {
+            @Override
+            public void close(StatusCode code, String text) {
+                if (text.equals(EtcdError.AUTH_FAILED.text()) && !delays.turns().tryPay(charges)) {
+                    delays.await(login, rules, charges, request, 0, true, _ -> login.close(code, text));
+                } else {
+                    login.close(code, text);
+                }
+            }
+        };
     }
 
     private void resume(EtcdMethods method, Call call, ByteBuffer bytes, boolean hasTurn, UnaryHandler next) {
@@ -111,7 +126,7 @@ public final class LimitStage {
         }
         try {
             List<ClientLimit> rules = rulesOf(method, call);
-            boolean isBlocked = Refusal.isBlocked(rules) && isBlocked(method, rules, decode(method, bytes));
+            boolean isBlocked = Refusal.isBlocked(rules) && !passesBlock(decode(method, bytes));
             if (hasTurn && !isBlocked) {
                 next.handle(call, bytes);
             } else {
@@ -128,9 +143,9 @@ public final class LimitStage {
                 : Decoding.knownFields(method.request().getParserForType(), PlainEncoding.of(Nesting.FLAT, bytes));
     }
 
-    /** A block admits only releases and logins, which take turns at its write rate. */
-    private boolean isBlocked(EtcdMethods method, List<ClientLimit> rules, Message request) {
-        return Refusal.isBlocked(rules) && method != EtcdMethods.AUTHENTICATE && !releases.includes(request);
+    /** Logins and releases wait for a block's write rate. If a login fails, Go's client ends its watches for good. */
+    private boolean passesBlock(Message request) {
+        return request instanceof AuthenticateRequest || releases.includes(request);
     }
 
     /**
@@ -144,18 +159,10 @@ public final class LimitStage {
 
     /** Links this stage to {@code next}. */
     public StreamHandler stream(EtcdMethods method, StreamHandler next) {
-        Cost cost = Cost.of(method);
-        if (cost == null) {
-            return next;
-        }
-        return call -> {
-            // A stream outlives its token, so the user must be determined now.
-            LimitedStream stream =
-                    new LimitedStream(call, method, cost, userOf(call), delays, releases, streams::remove);
-            // Register before reading the rules, so that no change of the rules misses the stream.
-            streams.add(stream);
-            return stream.open(next);
-        };
+        // A stream outlives its token, so the user must be determined when it opens.
+        return Cost.of(method) == null
+                ? next
+                : call -> new LimitedStream(call, method, userOf(call), delays, releases, streams).open(next);
     }
 
     /** No user's rule applies to a login, because anybody can send any name, and could use up that user's turns. */

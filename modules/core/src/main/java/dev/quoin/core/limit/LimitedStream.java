@@ -19,6 +19,7 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LimitedStream extends ForwardedCall implements CallListener, Resumable, WatchAllowance {
     private final EtcdMethods method;
-    private final Cost cost;
     private final String user;
     private final Delays delays;
     private final Releases releases;
-    private final Consumer<LimitedStream> onEnd;
+    private final Set<LimitedStream> all;
 
     /** Written under the lock. Invariant: each of these rules includes {@link #watches} in its count. */
     private volatile List<ClientLimit> rules = List.of();
@@ -50,32 +50,34 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     /** Null unless a request waits. */
     private @Nullable ArrayDeque<Delays.Held> waiting;
 
+    /** Go's client logs in to reopen a stream, so the refusal of a block waits until the block ends. */
+    private boolean isHeld;
+
     private boolean isHalfClosePending;
     private boolean hasRefusedWatch;
 
-    /** Wraps a call whose requests each have a cost. {@code onEnd} runs when the stream ends for any reason. */
+    /** Wraps a call, which is in {@code all} while it is open. */
     LimitedStream(
-            Call call,
-            EtcdMethods method,
-            Cost cost,
-            String user,
-            Delays delays,
-            Releases releases,
-            Consumer<LimitedStream> onEnd) {
+            Call call, EtcdMethods method, String user, Delays delays, Releases releases, Set<LimitedStream> all) {
         super(call);
         this.method = method;
-        this.cost = cost;
         this.user = user;
         this.releases = releases;
         this.delays = delays;
-        this.onEnd = onEnd;
+        this.all = all;
     }
 
     /** Opens the stream on a handler, or rejects it. Called on the event loop. */
     CallListener open(StreamHandler next) {
+        // Register before reading the rules, so that no change of the rules misses the stream.
+        all.add(this);
         findRules();
         boolean isObserver = method == EtcdMethods.ELECTION_OBSERVE;
-        if (Refusal.isBlocked(rules)) {
+        boolean reopens = (method == EtcdMethods.WATCH || method == EtcdMethods.LEASE_KEEP_ALIVE) && acceptsRefusal();
+        isHeld = reopens && deadlineNanos() == Long.MAX_VALUE && Refusal.isBlocked(rules);
+        if (isHeld) {
+            delays.limits().countRejected(rules);
+        } else if (Refusal.isBlocked(rules)) {
             delays.reject(this, rules, Refusal.BLOCKED);
         } else if (isObserver && !allowsAnotherWatch(1)) {
             delays.reject(this, rules, Refusal.WATCHES);
@@ -91,36 +93,30 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         return this;
     }
 
-    /** Adopts the current rules, and ends the stream if they block it. Any thread may call this. */
+    /** Adopts the current rules, and ends the stream if they block it or end its hold. Any thread may call this. */
     void applyRules() {
         findRules();
-        if (Refusal.isBlocked(rules)) {
-            loop().execute(() -> {
-                if (handler != null && !hasEnded) {
-                    abort(Refusal.BLOCKED);
-                }
-            });
-        }
+        loop().execute(() -> {
+            if (!hasEnded && (Refusal.isBlocked(rules) ? handler != null : isHeld)) {
+                abort(Refusal.BLOCKED);
+            }
+        });
     }
 
     private synchronized void findRules() {
         if (!hasEnded) {
-            addWatches(-watches);
+            rules.forEach(limit -> limit.addWatches(-watches));
             rules = delays.limits().find(user, remoteAddress());
-            addWatches(watches);
+            rules.forEach(limit -> limit.addWatches(watches));
         }
     }
 
     @Override
     public synchronized void setWatches(int count) {
         if (!hasEnded) {
-            addWatches(count - watches);
+            rules.forEach(limit -> limit.addWatches(count - watches));
             watches = count;
         }
-    }
-
-    private void addWatches(int count) {
-        rules.forEach(limit -> limit.addWatches(count));
     }
 
     @Override
@@ -175,7 +171,8 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     /** Returns true if a request may proceed now. Otherwise {@link #resume} runs later. */
     private boolean tryAdmit(ByteBuffer message) {
         List<ClientLimit> now = rules;
-        if (now.isEmpty() || cost.equals(Cost.NONE)) {
+        Cost cost = Cost.of(method);
+        if (now.isEmpty() || cost == null || cost.equals(Cost.NONE)) {
             return true;
         }
         Message request = Decoding.knownFields(method.request().getParserForType(), message);
@@ -294,6 +291,6 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
             setWatches(0);
             hasEnded = true;
         }
-        onEnd.accept(this);
+        all.remove(this);
     }
 }

@@ -26,6 +26,6 @@ enum Refusal {
     }
 
     void fail(Call call) {
-        call.fail(LimitCodes.of(call), text);
+        LimitCodes.fail(call, text);
     }
 }

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
  */
 final class Turns {
     private static final int TICKET_BYTES = Delays.CALL_BYTES + Groups.MAX_LEVELS * FairQueue.NODE_BYTES;
+    private static final long POLL_NANOS = 1_000_000_000L;
 
     private final Agent agent;
     private final Clock clock;
@@ -51,6 +52,7 @@ final class Turns {
         }
     }
 
+    /** The first cleanup cancels the ticket's timer. */
     private record Ticket(Request request, List<Charge> unpaid, List<Runnable> cleanups) {
         Request leave() {
             cleanups.forEach(Runnable::run);
@@ -94,11 +96,10 @@ final class Turns {
         Rate rate = unpaid.getFirst().rate;
         Line line = lines.computeIfAbsent(rate, _ -> new Line());
         FairQueue<Ticket> queue = unpaid.getFirst().operations > 1 ? line.batches : line.singles;
-        Ticket ticket = new Ticket(request, unpaid, new ArrayList<>(2));
+        Ticket ticket = new Ticket(request, unpaid, new ArrayList<>(List.of(() -> {})));
         FairQueue.Node<Ticket> place = queue.add(request.groups, ticket);
-        if (reserveMemory(rate, line, ticket) && request.giveUpAt != Long.MAX_VALUE) {
-            long wait = request.giveUpAt - clock.nanoTime();
-            ticket.cleanups.add(agent.schedule(wait, () -> expire(queue, place, ticket))::cancel);
+        if (reserveMemory(rate, line, ticket)) {
+            expire(queue, place, ticket);
         }
         if (queue.size() <= 1) {
             serve(rate);
@@ -118,8 +119,13 @@ final class Turns {
         return ticket.cleanups.add(release);
     }
 
+    /** Drops a ticket once it is due or canceled. It polls, because a unary call reports no cancellation. */
     private synchronized void expire(FairQueue<Ticket> queue, FairQueue.Node<Ticket> place, Ticket ticket) {
-        if (queue.remove(place)) {
+        long left = ticket.request.giveUpAt == Long.MAX_VALUE ? POLL_NANOS : ticket.request.giveUpAt - clock.nanoTime();
+        if (place.isQueued() && left > 0 && !ticket.request.call.isCancelled()) {
+            Agent.Timer timer = agent.schedule(Math.min(left, POLL_NANOS), () -> expire(queue, place, ticket));
+            ticket.cleanups.set(0, timer::cancel);
+        } else if (queue.remove(place)) {
             ticket.leave().report(false);
         }
     }

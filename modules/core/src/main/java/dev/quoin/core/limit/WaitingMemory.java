@@ -16,18 +16,14 @@ final class WaitingMemory {
     @GuardedBy("this")
     private final Map<Object, Long> shares = new HashMap<>();
 
-    @GuardedBy("this")
-    private long freeBytes;
-
     WaitingMemory(HeapBudget budget) {
         this.budget = budget;
-        this.freeBytes = budget.max();
     }
 
     /** Returns the task that releases the bytes and must run once, or null if they do not fit. */
     synchronized @Nullable Runnable tryReserve(Object owner, long bytes) {
         HeapBudget.Reservation memory = budget.newReservation();
-        if (shares.getOrDefault(owner, 0L) + bytes > freeBytes - bytes || !memory.tryReserve(bytes)) {
+        if (shares.getOrDefault(owner, 0L) + bytes > budget.free() - bytes || !memory.tryReserve(bytes)) {
             return null;
         }
         add(owner, bytes);
@@ -38,7 +34,6 @@ final class WaitingMemory {
     }
 
     private synchronized void add(Object owner, long bytes) {
-        freeBytes -= bytes;
         shares.merge(owner, bytes, (held, more) -> held + more == 0 ? null : held + more);
     }
 }

@@ -58,6 +58,11 @@ public final class FairQueue<T> {
             this.order = order;
             this.item = item;
         }
+
+        /** Returns false after the item has left the queue. */
+        public boolean isQueued() {
+            return size > 0;
+        }
     }
 
     /**
@@ -128,7 +133,7 @@ public final class FairQueue<T> {
 
     /** Removes an item, and returns false if it has already left the queue. */
     public boolean remove(Node<T> place) {
-        boolean isQueued = place.size > 0;
+        boolean isQueued = place.isQueued();
         if (isQueued) {
             resize(place, -1);
         }

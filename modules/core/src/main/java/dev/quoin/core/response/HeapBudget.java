@@ -65,6 +65,11 @@ public final class HeapBudget {
         return counter.max();
     }
 
+    /** Returns the bytes that are not reserved. */
+    public long free() {
+        return counter.max() - counter.used();
+    }
+
     /** Returns an empty reservation for one response. */
     public Reservation newReservation() {
         return new Reservation();

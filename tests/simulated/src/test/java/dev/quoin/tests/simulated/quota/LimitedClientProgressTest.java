@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a limited client slows down without losing its watches or blocking others, in virtual time. */
 class LimitedClientProgressTest {
@@ -53,7 +54,7 @@ class LimitedClientProgressTest {
         limit("max_watches: 1");
         RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
         limited.send(stream, WATCH);
-        pass(Duration.ofSeconds(30));
+        pass(Duration.ofSeconds(20));
         other.response(EtcdMethods.KV_PUT, KEY);
         pass(Duration.ofSeconds(1));
         assertThat(stream.messages()).hasSize(2);
@@ -63,6 +64,37 @@ class LimitedClientProgressTest {
         fixture.run("the watch responds", () -> stream.messages().size() == 4);
 
         assertThat(lastResponse(stream).getCreated()).isTrue();
+        assertThat(lastResponse(stream).getCanceled()).isFalse();
+    }
+
+    @Test
+    void streamOfAnotherLibraryEndsAfterItsWatchHasWaitedFor30Seconds() {
+        limit("max_watches: 1");
+        RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
+        limited.send(stream, WATCH);
+
+        pass(Duration.ofSeconds(29));
+        assertThat(stream.isEnded()).isFalse();
+        pass(Duration.ofSeconds(2));
+        assertThat(stream.text()).contains("limited this client's watches");
+    }
+
+    @Test
+    void waitingWatchCanBeCanceled() throws Exception {
+        limit("max_watches: 1");
+        RecordedCall stream = limited.begin(EtcdMethods.WATCH, WATCH);
+        limited.send(stream, "create_request { key: 'k' watch_id: 7 }");
+        pass(Duration.ofSeconds(5));
+
+        limited.send(stream, "cancel_request { watch_id: 7 }");
+        other.response(EtcdMethods.QUOTAS_REMOVE_LIMIT, "client: '10.0.0.7'");
+        pass(Duration.ofSeconds(60));
+
+        assertThat(stream.isEnded()).isFalse();
+        assertThat(stream.messages()).hasSize(3);
+        assertThat(lastResponse(stream).getWatchId()).isEqualTo(7);
+        assertThat(lastResponse(stream).getCanceled()).isTrue();
+        createWatches(stream, 1, WATCH);
         assertThat(lastResponse(stream).getCanceled()).isFalse();
     }
 
@@ -181,11 +213,55 @@ class LimitedClientProgressTest {
         RecordedCall read = limited.begin(EtcdMethods.KV_RANGE, READ_PREDECESSOR);
         pass(Duration.ofSeconds(59));
 
-        assertThat(List.of(first.status(), second.status())).containsOnly(StatusCode.UNAVAILABLE);
+        assertThat(first.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(second.messages()).isEmpty();
         assertThat(read.isEnded()).isFalse();
         pass(Duration.ofSeconds(2));
         assertThat(read.isOk()).isTrue();
+        assertThat(second.status()).isEqualTo(StatusCode.UNAVAILABLE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WATCH, create_request { key: \"k\" }", "LEASE_KEEP_ALIVE, ID: 1"})
+    void blockedGoClientHasNoReasonToReopenAStream(EtcdMethods method, String request) {
+        limit("block: true");
+        RecordedCall stream = limited.asGoClient().begin(method, request);
+        pass(Duration.ofMinutes(5));
+        limit("block: true max_watches: 1");
+        pass(Duration.ofMinutes(5));
+        assertThat(stream.isEnded()).isFalse();
+
+        limit("max_watches: 1");
+        fixture.run("the stream ends", stream::isEnded);
+
+        assertThat(stream.text()).contains(BLOCKED);
+        assertThat(stream.messages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void abandonedReadsDoNotEvictABlockedCandidate(boolean haveDeadline) {
+        limit("block: true");
+        for (int round = 0; round < 10; round++) {
+            List<RecordedCall> reads = IntStream.range(0, 300)
+                    .mapToObj(_ -> haveDeadline
+                            ? limited.begin(EtcdMethods.KV_RANGE, READ_PREDECESSOR, Duration.ofSeconds(6))
+                            : limited.begin(EtcdMethods.KV_RANGE, READ_PREDECESSOR))
+                    .toList();
+            pass(Duration.ofSeconds(1));
+            if (!haveDeadline) {
+                reads.forEach(RecordedCall::cancel);
+            }
+            pass(Duration.ofSeconds(7));
+            assertThat(reads).allMatch(RecordedCall::isEnded);
+        }
+        RecordedCall candidate = limited.begin(EtcdMethods.KV_RANGE, READ_PREDECESSOR);
+        pass(Duration.ofSeconds(60));
+
+        limit("max_watches: 1");
+        fixture.run("the read ends", candidate::isEnded);
+
+        assertThat(candidate.text()).isEqualTo(OK);
     }
 
     private static WatchResponse lastResponse(RecordedCall stream) throws Exception {

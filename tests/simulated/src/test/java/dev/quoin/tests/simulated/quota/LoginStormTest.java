@@ -2,7 +2,12 @@ package dev.quoin.tests.simulated.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.api.transport.StatusCode;
+import dev.quoin.core.audit.AuditHook;
+import dev.quoin.core.auth.password.PasswordOptions;
 import dev.quoin.core.fixture.RecordedCall;
+import dev.quoin.node.AuthOptions;
+import dev.quoin.node.FeatureOptions;
 import dev.quoin.protocol.error.EtcdError;
 import dev.quoin.protocol.method.EtcdMethods;
 import dev.quoin.tests.simulated.fixture.NodeFixture;
@@ -16,13 +21,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the cost of logins and the limits on them, in virtual time. */
 class LoginStormTest {
     private static final String WRONG = EtcdError.AUTH_FAILED.text();
 
-    private final NodeFixture fixture = new NodeFixture();
+    private final NodeFixture fixture = new NodeFixture(withCheapBcrypt(), AuditHook.NONE);
     private ApiCaller operator = new ApiCaller(fixture, "10.0.0.8:4000", Map.of());
+
+    private static FeatureOptions withCheapBcrypt() {
+        FeatureOptions options = FeatureOptions.DEFAULT;
+        return new FeatureOptions(
+                options.requests(),
+                options.leases(),
+                options.watch(),
+                options.store(),
+                options.cluster(),
+                options.corruption(),
+                options.compaction(),
+                AuthOptions.of("simple", Duration.ZERO, PasswordOptions.MIN_COST, PasswordOptions.DEFAULT.threads()),
+                options.metering());
+    }
 
     @BeforeEach
     void enableAuthentication() throws Exception {
@@ -59,9 +79,8 @@ class LoginStormTest {
     @Tag("full")
     void loginsAreSlowAgainBeforeTheyCanUseUpTheTokens() {
         double before = bcryptRuns();
-        // With the operator's token, these logins reach 50,000.
         for (int batch = 0; batch < 100; batch++) {
-            awaitAll(IntStream.range(batch == 0 ? 1 : 0, 500)
+            awaitAll(IntStream.range(0, 500)
                     .mapToObj(i -> logIn(i, "a", "secret"))
                     .toList());
         }
@@ -70,6 +89,15 @@ class LoginStormTest {
         awaitAll(List.of(logIn(1, "a", "secret"), logIn(2, "a", "secret")));
 
         assertThat(bcryptRuns() - before).isEqualTo(3);
+
+        awaitAll(List.of(logIn(1, "b", "secret"), logIn(2, "b", "secret")));
+        assertThat(bcryptRuns() - before).as("with one for another user").isEqualTo(4);
+
+        fixture.host.simulation().runFor(Duration.ofMinutes(6));
+        awaitAll(List.of(logIn(1, "a", "secret"), logIn(2, "a", "secret")));
+        assertThat(bcryptRuns() - before)
+                .as("with one after the tokens have expired")
+                .isEqualTo(5);
     }
 
     @Test
@@ -126,6 +154,62 @@ class LoginStormTest {
         awaitAll(List.of(root));
 
         assertThat(root.text()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max_writes_per_second: 1, wrong", "max_writes_per_second: 1, secret", "block: true, secret"})
+    void rootNeedsNoTurnWithTheRightPassword(String limit, String floodPassword) {
+        operator.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.7' " + limit + " }");
+        IntStream.range(0, 200).forEach(port -> logIn(port, "root", floodPassword));
+
+        RecordedCall root = logIn(9999, "root", "secret");
+        fixture.host.simulation().runFor(Duration.ofSeconds(2));
+
+        assertThat(root.isOk()).isTrue();
+    }
+
+    @Test
+    void wrongPasswordsOfRootTakeTurns() {
+        operator.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.7' max_writes_per_second: 1 }");
+        List<RecordedCall> logins = IntStream.range(0, 20)
+                .mapToObj(i -> logIn(i, "root", "guess" + i))
+                .toList();
+
+        fixture.host.simulation().runFor(Duration.ofMillis(9500));
+        assertThat(logins.stream().filter(RecordedCall::isEnded)).hasSize(10);
+
+        awaitAll(logins);
+        assertThat(logins).extracting(RecordedCall::text).containsOnly(WRONG);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max_writes_per_second: 1, 20", "block: true, 160"})
+    void loginsWaitForTheirTurnsInsteadOfFailing(String limit, int count) {
+        operator.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '10.0.0.7' " + limit + " }");
+        List<RecordedCall> logins =
+                IntStream.range(0, count).mapToObj(i -> logIn(i, "a", "secret")).toList();
+
+        awaitAll(logins);
+
+        assertThat(logins).allMatch(RecordedCall::isOk);
+    }
+
+    /** Go's client replaces an error that has one of etcd's texts, and then ignores its code. */
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.7", "10.0.0.9"})
+    void goClientCanRepeatALoginThatCouldNotWait(String limitedAddress) {
+        operator.response(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '" + limitedAddress + "' block: true }");
+        ApiCaller client = new ApiCaller(fixture, "10.0.0.7:1", Map.of()).asGoClient();
+        // The large passwords fill the memory of the rule, or else that of the login handler.
+        List<RecordedCall> logins =
+                client.begin(100, EtcdMethods.AUTHENTICATE, "name: 'a' password: '" + "p".repeat(1 << 20) + "'");
+
+        awaitAll(logins);
+
+        assertThat(logins.stream().filter(login -> !login.text().equals(WRONG)))
+                .isNotEmpty()
+                .allMatch(login -> login.status() == StatusCode.UNAVAILABLE
+                        && login.text().startsWith(EtcdError.REQUEST_TOO_MANY_REQUESTS.text() + ": "));
     }
 
     private RecordedCall logIn(int port, String user, String password) {
