@@ -122,7 +122,7 @@ public final class ContinuousBackup implements AutoCloseable {
             faults.addAll(bases.faults());
             meters.fault().ifPresent(faults::add);
         }
-        return faults;
+        return List.copyOf(faults);
     }
 
     /**

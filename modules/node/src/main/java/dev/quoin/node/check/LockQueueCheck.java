@@ -17,11 +17,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a long queue for a lock whose holder does not change.
+ * Reports a lock whose holder does not change, if its queue is long or its waiters give up.
  *
  * <p>In etcd's recipe, each contender puts a key with its lease into one directory, and the oldest key holds the lock.
  * Every other contender then watches the key that precedes its own, so that watch starts at or after the creation of
@@ -33,7 +36,8 @@ import java.util.TreeMap;
  */
 final class LockQueueCheck implements Check {
     private static final int MIN_WAITERS = 10;
-    private static final int MIN_LOCAL_WAITERS = 2;
+    private static final int MIN_GIVEN_UP = 3;
+    private static final int MAX_EMPTY_RUNS = 15;
     private static final Duration MIN_AGE = Duration.ofSeconds(20);
 
     // These limits bound the work of one run.
@@ -45,13 +49,23 @@ final class LockQueueCheck implements Check {
 
     private final MemberFacts facts;
     private final Streaks<Contender> streaks;
+    /** The queues of the previous run. They are followed by their keys, because their watches move between members. */
+    private Map<Contender, Queue> known = Map.of();
+
     private int scannedKeys;
     private int scannedBytes;
 
     /** A key with a lease. The key has one character for each byte. */
     private record Contender(String key, long lease, long createRevision, boolean isEmpty) {}
 
-    private record Queue(String directory, int waiters) {}
+    /**
+     * The waiters of one holder.
+     *
+     * @param waiters the create revisions of their keys
+     * @param givenUp the number of waiters that have left while the holder stayed
+     * @param emptyRuns the number of consecutive runs without a waiter
+     */
+    private record Queue(String directory, Set<Long> waiters, int givenUp, int emptyRuns) {}
 
     LockQueueCheck(MemberFacts facts) {
         this.facts = facts;
@@ -70,20 +84,22 @@ final class LockQueueCheck implements Check {
             }
         }
         directories.remove("");
-        directories.values().removeIf(watches -> watches.size() < MIN_LOCAL_WAITERS);
-        Map<Contender, Queue> queues = directories.isEmpty() ? Map.of() : queues(directories);
+        known.values().forEach(queue -> directories.putIfAbsent(queue.directory, List.of()));
+        known = directories.isEmpty() ? Map.of() : queues(directories);
         List<Problem> problems = new ArrayList<>();
-        streaks.update(queues.keySet()).forEach((holder, age) -> {
-            if (age.compareTo(MIN_AGE) >= 0) {
-                problems.add(problem(holder, Objects.requireNonNull(queues.get(holder)), age));
+        streaks.update(known.keySet()).forEach((holder, age) -> {
+            Queue queue = Objects.requireNonNull(known.get(holder));
+            if (age.compareTo(MIN_AGE) >= 0 && (queue.waiters.size() >= MIN_WAITERS || queue.givenUp >= MIN_GIVEN_UP)) {
+                problems.add(problem(holder, queue, age));
             }
         });
         return problems;
     }
 
-    /** Returns the long queues by their holders. The directories with the most watches are examined first. */
+    /** Returns the queues by their holders. The directories with the most watches are examined first. */
     private Map<Contender, Queue> queues(Map<String, List<WatchSurvey.KeyWatch>> directories) {
         Map<Contender, Queue> queues = new LinkedHashMap<>();
+        Set<String> followed = known.values().stream().map(Queue::directory).collect(Collectors.toSet());
         scannedKeys = 0;
         scannedBytes = 0;
         try (StoreView view = facts.store().openView()) {
@@ -91,18 +107,36 @@ final class LockQueueCheck implements Check {
                     .sorted(Comparator.comparingInt(
                             directory -> -directory.getValue().size()))
                     .limit(MAX_LOOKUPS / PROBES_PER_DIRECTORY)
-                    .filter(directory -> mayWait(view, directory.getValue()))
+                    .filter(directory -> followed.contains(directory.getKey()) || mayWait(view, directory.getValue()))
                     .forEachOrdered(directory -> {
                         List<Contender> keys = contenders(view, directory.getKey());
                         // The key of an election has a value, and its leader is meant to stay.
-                        if (keys.size() > MIN_WAITERS
-                                && keys.getFirst().isEmpty
-                                && isQueue(keys, directory.getValue())) {
-                            queues.put(keys.getFirst(), new Queue(directory.getKey(), keys.size() - 1));
+                        if (!keys.isEmpty() && keys.getFirst().isEmpty) {
+                            Queue before = known.get(keys.getFirst());
+                            if (before != null || isQueue(keys, directory.getValue())) {
+                                follow(directory.getKey(), keys, before)
+                                        .ifPresent(queue -> queues.put(keys.getFirst(), queue));
+                            }
                         }
                     });
         }
         return queues;
+    }
+
+    /** Returns the queue behind the first key, unless nobody waits any more. */
+    private static Optional<Queue> follow(String directory, List<Contender> keys, @Nullable Queue before) {
+        Set<Long> waiters = keys.stream().skip(1).map(Contender::createRevision).collect(Collectors.toSet());
+        int givenUp = before == null
+                ? 0
+                : before.givenUp
+                        + (int) before.waiters.stream()
+                                .filter(waiter -> !waiters.contains(waiter))
+                                .count();
+        // Waiters that have given up together may pause before they try again.
+        int emptyRuns = waiters.isEmpty() && before != null ? before.emptyRuns + 1 : 0;
+        return emptyRuns > MAX_EMPTY_RUNS
+                ? Optional.empty()
+                : Optional.of(new Queue(directory, waiters, givenUp, emptyRuns));
     }
 
     /** Samples the watches, so that the directories of other programs are not scanned. */
@@ -134,7 +168,7 @@ final class LockQueueCheck implements Check {
             }
         }
         keys.sort(Comparator.comparingLong(Contender::createRevision));
-        return keys;
+        return List.copyOf(keys);
     }
 
     private static Contender contender(KvRecord record) {
@@ -161,7 +195,7 @@ final class LockQueueCheck implements Check {
                 others++;
             }
         }
-        return awaited.size() >= MIN_LOCAL_WAITERS && awaited.size() > others;
+        return awaited.size() > others;
     }
 
     private Problem problem(Contender holder, Queue queue, Duration age) {
@@ -169,10 +203,10 @@ final class LockQueueCheck implements Check {
         String lease = Long.toHexString(holder.lease);
         return Problem.warning(
                 directory,
-                queue.waiters + " clients wait for the lock " + directory + ", and its holder does not"
-                        + " release it.",
+                "The holder of the lock " + directory + " does not release it.",
                 "The holder has the key " + CheckText.key(holder.key.getBytes(ISO_8859_1)) + " with lease " + lease
-                        + ", and has kept them waiting for at least " + CheckText.duration(age) + "."
+                        + ", and has held it for at least " + CheckText.duration(age) + ". Clients that wait: "
+                        + queue.waiters.size() + ". Attempts that gave up: " + queue.givenUp + "."
                         + facts.costs()
                                 .leaseOwner(holder.lease)
                                 .map(owner ->

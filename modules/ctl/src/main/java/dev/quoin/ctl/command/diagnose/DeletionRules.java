@@ -136,7 +136,7 @@ final class DeletionRules {
         List<Episode> kept = new ArrayList<>();
         for (Episode episode : episodes.stream()
                 .sorted(Comparator.comparing((Episode each) -> !each.isOneRevision())
-                        .thenComparing(each -> -each.prefix().size()))
+                        .thenComparingInt(each -> -each.prefix().size()))
                 .toList()) {
             List<Episode> inside = kept.stream().filter(episode::contains).toList();
             long unexplained = episode.before()

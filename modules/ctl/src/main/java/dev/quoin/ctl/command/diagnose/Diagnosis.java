@@ -67,7 +67,7 @@ record Diagnosis(Timeline timeline, List<Finding> findings) {
                     "At " + slice.time() + ", " + slowdown,
                     _ -> Advice.top(slice)));
         }
-        symptoms.addAll(ErrorRules.find(slice, isExplained || !slowdown.isEmpty()));
+        symptoms.addAll(ErrorRules.find(timeline, slice, isExplained || !slowdown.isEmpty()));
         return symptoms;
     }
 }

@@ -15,8 +15,14 @@ import java.util.stream.Stream;
 
 /** Finds clients whose calls keep failing, or are held back by a limit. */
 final class ErrorRules {
-    private static final int MIN_ERRORS = 15;
-    private static final double FAILED_SHARE = 0.3;
+    private static final int MIN_ERRORS = 10;
+
+    /** One failed call can ruin a task of many, such as a list of several pages. */
+    private static final double FAILED_SHARE = 0.05;
+
+    /** Clients also cancel calls whose result they no longer need. */
+    private static final double CANCELED_SHARE = 0.5;
+
     private static final double LIMITED_SHARE = 0.5;
 
     /** A client that is this frequent is named as the cause of reads and watches that find their revision compacted. */
@@ -42,9 +48,19 @@ final class ErrorRules {
      *
      * @param hasKnownSlowdown true if another finding explains the calls that timed out
      */
-    static List<Symptom> find(Slice slice, boolean hasKnownSlowdown) {
+    static List<Symptom> find(Timeline timeline, Slice slice, boolean hasKnownSlowdown) {
         List<Symptom> symptoms = new ArrayList<>();
-        slice.rows().groupBy(Party::owner).values().forEach(rows -> {
+        // A member that stops ends its streams, and their clients continue elsewhere.
+        Rows all = new Rows(
+                slice.minutes().stream()
+                        .flatMap(minute -> {
+                            boolean stops = timeline.endsProcess(minute);
+                            return minute.costs().getRowsList().stream()
+                                    .filter(row -> !stops || (Work.isShort(row) && row.getSlowCalls() == 0));
+                        })
+                        .toList(),
+                slice.rows().seconds());
+        all.groupBy(Party::owner).values().forEach(rows -> {
             Rows limited = rows.where(row -> row.getLimitedCalls() > 0);
             if (limited.sum(CostRow::getLimitedCalls) >= MIN_ERRORS
                     && (limited.perCall(CostRow::getLimitedCalls) >= LIMITED_SHARE
@@ -52,7 +68,9 @@ final class ErrorRules {
                 symptoms.add(limited(slice, limited));
             }
             rows.where(row -> row.getLimitedCalls() == 0
-                            && row.getErrors() >= FAILED_SHARE * Math.max(1, row.getCalls())
+                            && row.getErrors()
+                                    >= (row.getMainError().equals("CANCELLED") ? CANCELED_SHARE : FAILED_SHARE)
+                                            * Math.max(1, row.getCalls())
                             && !isResult(row)
                             && !(hasKnownSlowdown && 2 * row.getSlowCalls() >= row.getErrors()))
                     .groupBy(CostRow::getMainError)
@@ -118,6 +136,24 @@ final class ErrorRules {
         String method = rows.main(CostRow::getMethod, CostRow::getErrors);
         String calls =
                 method.equals(Work.LOGIN) ? "Logins" : method.isEmpty() ? "Calls" : Display.text(method) + " calls";
+        String victims = calls + Rows.under(prefix) + " by " + party.describe();
+        String evidence = "At " + slice.time() + ", " + number(rows.sum(CostRow::getErrors)) + " of "
+                + number(Math.max(rows.sum(CostRow::getErrors), rows.sum(CostRow::getCalls))) + " failed.";
+        Rows compactions = slice.rows()
+                .where(row -> row.getMethod().equals(Work.COMPACT))
+                .heaviest(Party::owner, CostRow::getCalls);
+        if (error.contains(EtcdError.COMPACTED.text()) && compactions.sum(CostRow::getCalls) >= FREQUENT_COMPACTIONS) {
+            Party compactor = Party.of(compactions, CostRow::getCalls);
+            return new Symptom(
+                    "frequent-compaction",
+                    compactor.subject(ByteString.EMPTY),
+                    slice.startMillis(),
+                    rows.sum(CostRow::getErrors),
+                    "Frequent compactions by " + compactor.describe() + " remove history that clients still need.",
+                    victims + " found their revision compacted. " + evidence + " There were "
+                            + number(compactions.sum(CostRow::getCalls)) + " compactions.",
+                    _ -> "Make that program compact less often, and keep several minutes of history.");
+        }
         Map<String, String> subject = party.subject(prefix);
         subject.put("error", error);
         return new Symptom(
@@ -125,30 +161,9 @@ final class ErrorRules {
                 subject,
                 slice.startMillis(),
                 rows.sum(CostRow::getErrors),
-                calls + Rows.under(prefix) + " by " + party.describe() + " fail"
-                        + (error.isEmpty() ? "." : " with \"" + Display.text(error) + "\"."),
-                "At " + slice.time() + ", " + number(rows.sum(CostRow::getErrors)) + " of "
-                        + number(Math.max(rows.sum(CostRow::getErrors), rows.sum(CostRow::getCalls)))
-                        + " failed. A request had " + Rows.bytes(rows.perCall(CostRow::getRequestBytes))
-                        + " on average." + cause(slice, error),
+                victims + " fail" + (error.isEmpty() ? "." : " with \"" + Display.text(error) + "\"."),
+                evidence + " A request had " + Rows.bytes(rows.perCall(CostRow::getRequestBytes)) + " on average.",
                 _ -> next(slice, error));
-    }
-
-    private static String cause(Slice slice, String error) {
-        if (error.contains(EtcdError.NO_SPACE.text())) {
-            return " The store's quota or a prefix quota causes this error.";
-        }
-        if (error.contains(EtcdError.COMPACTED.text())) {
-            Rows compactions = slice.rows()
-                    .where(row -> row.getMethod().equals(Work.COMPACT))
-                    .heaviest(Party::owner, CostRow::getCalls);
-            return compactions.sum(CostRow::getCalls) < FREQUENT_COMPACTIONS
-                    ? ""
-                    : " In that minute, "
-                            + Party.of(compactions, CostRow::getCalls).describe() + " compacted "
-                            + number(compactions.sum(CostRow::getCalls)) + " times, which leaves little history.";
-        }
-        return "";
     }
 
     private static String next(Slice slice, String error) {
@@ -159,7 +174,10 @@ final class ErrorRules {
             return "Correct the user name or the password in the program at that address.";
         }
         if (error.contains(EtcdError.NO_SPACE.text()) || error.contains(EtcdError.REQUEST_TOO_MANY_REQUESTS.text())) {
-            return "quoinctl quota list";
+            // Without an alarm, a prefix quota causes these errors.
+            boolean hasAlarm = CheckRules.recorded(slice).stream()
+                    .anyMatch(check -> "ALARM".equals(check.subject().get("check")));
+            return hasAlarm ? "quoinctl alarm list" : "quoinctl quota list";
         }
         if (error.contains(EtcdError.COMPACTED.text())) {
             return "Keep more history at each compaction, or make the program read the current state after this error.";

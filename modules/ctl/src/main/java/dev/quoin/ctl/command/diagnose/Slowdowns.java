@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the minutes in which short calls were slow. A client that only waits for its own load has not suffered, so a
- * heavy load counts only if it has been much faster at a similar rate.
+ * Finds the minutes in which calls were slow. A client that only waits for its own load has not suffered, so a heavy
+ * load or a large call counts only if it has been much faster at a similar rate.
  */
 final class Slowdowns {
     private static final int MIN_CALLS = 10;
@@ -28,6 +28,7 @@ final class Slowdowns {
     private static final double FACTOR = 5;
 
     private static final double MIN_MILLIS = 20;
+    private static final double MIN_LARGE_MILLIS = 200;
     private static final double SIMILAR_RATE = 0.7;
 
     /**
@@ -40,7 +41,7 @@ final class Slowdowns {
 
     private final Map<Long, String> evidence = new HashMap<>();
 
-    /** The short reads or writes of a client on a member. A heavy row is its own group, which {@code row} names. */
+    /** The reads or writes of a client on a member. A heavy or large row is its own group, which {@code row} names. */
     private record Group(String member, String user, String client, boolean isWrite, List<?> row) {}
 
     private record Speed(double rate, double millis) {}
@@ -63,17 +64,28 @@ final class Slowdowns {
 
     private static Map<Group, Rows> groups(Minute minute) {
         Map<Group, Rows> groups = new Rows(minute.costs().getRowsList(), minute.seconds())
-                .where(row -> Work.isShort(row) && row.getLimitedCalls() == 0)
+                .where(row -> Work.usesKeys(row) && row.getLimitedCalls() == 0 && !isRefused(row))
                 .groupBy(row -> new Group(
                         minute.member(),
                         row.getUser(),
                         row.getClient(),
                         Work.isWrite(row),
-                        Work.seconds(row) >= Work.NOTABLE / 2 * minute.seconds()
-                                ? List.of(row.getMethod(), row.getPrefix())
+                        Work.isLarge(row) || Work.seconds(row) >= Work.NOTABLE / 2 * minute.seconds()
+                                ? List.of(row.getMethod(), row.getPrefix(), magnitude(row))
                                 : List.of()));
         groups.values().removeIf(rows -> rows.sum(CostRow::getCalls) < MIN_CALLS);
         return groups;
+    }
+
+    /** Returns the order of magnitude of a call's size, because only calls of a similar size can be compared. */
+    private static int magnitude(CostRow row) {
+        long size = row.getExaminedKeys() + (row.getRequestBytes() + row.getResponseBytes()) / 1000;
+        return Work.isLarge(row) ? Long.numberOfLeadingZeros(size / row.getCalls()) : 0;
+    }
+
+    /** Calls that fail at once say nothing about the speed. */
+    private static boolean isRefused(CostRow row) {
+        return 2 * (row.getErrors() - row.getSlowCalls()) > row.getCalls();
     }
 
     private static double millis(Rows rows) {
@@ -91,7 +103,11 @@ final class Slowdowns {
     }
 
     private static boolean isHeavy(Rows rows) {
-        return rows.work() >= Work.NOTABLE / 2;
+        return rows.work() >= Work.NOTABLE / 2 || isLarge(rows);
+    }
+
+    private static boolean isLarge(Rows rows) {
+        return Work.isLarge(rows.list().getFirst());
     }
 
     private boolean isSlow(Group group, Rows rows) {
@@ -99,18 +115,23 @@ final class Slowdowns {
         boolean lasts = Long.bitCount(
                         rows.list().stream().mapToLong(CostRow::getSlowSeconds).reduce(0, (a, b) -> a | b))
                 >= SLOW_SECONDS;
-        boolean isUnusual = millis(rows) >= Math.max(MIN_MILLIS, FACTOR * usualMillis(group, rows));
+        boolean isUnusual = millis(rows)
+                >= Math.max(isLarge(rows) ? MIN_LARGE_MILLIS : MIN_MILLIS, FACTOR * usualMillis(group, rows));
         return (isUnusual && (lasts || slowShare == 0)) || (!isHeavy(rows) && lasts && slowShare >= SLOW_SHARE);
     }
 
     private void judge(Slice slice) {
         Map<Group, Rows> slow = new LinkedHashMap<>();
         for (Minute minute : slice.minutes()) {
-            Map<Group, Rows> groups = groups(minute);
-            int all = groups.size();
-            groups.entrySet().removeIf(group -> !isSlow(group.getKey(), group.getValue()));
-            if (groups.size() >= SLOW_GROUPS * all) {
-                slow.putAll(groups);
+            // Large calls can wait for each other while small ones stay fast.
+            for (boolean large : List.of(false, true)) {
+                Map<Group, Rows> groups = groups(minute);
+                groups.values().removeIf(rows -> isLarge(rows) != large);
+                int all = groups.size();
+                groups.entrySet().removeIf(group -> !isSlow(group.getKey(), group.getValue()));
+                if (groups.size() >= SLOW_GROUPS * all) {
+                    slow.putAll(groups);
+                }
             }
         }
         slow.entrySet().stream()
@@ -126,7 +147,7 @@ final class Slowdowns {
                         .distinct()
                         .count()
                 - 1;
-        return "the small " + (group.isWrite ? "writes" : "reads") + " of "
+        return (isLarge(rows) ? "the large " : "the small ") + (group.isWrite ? "writes" : "reads") + " of "
                 + new Party(group.user, group.client).describe() + " on " + group.member + " took "
                 + Display.millis(millis(rows)) + " on average"
                 + (millis(rows) >= 2 * usual ? ", instead of " + Display.millis(usual) : "") + "; "

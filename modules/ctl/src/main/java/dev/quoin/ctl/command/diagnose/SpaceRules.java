@@ -113,7 +113,7 @@ final class SpaceRules {
                         + Rows.bytes((double) now.getStoreBytes())
                         + " of " + Rows.bytes((double) now.getQuotaBytes()) + ", with " + number((double) now.getKeys())
                         + " keys. "
-                        + (minutesLeft < 1
+                        + (minutesLeft < 2
                                 ? ""
                                 : "At that rate, it is full in " + Math.round(minutesLeft) + " minutes. ")
                         + calls.describe() + ".",

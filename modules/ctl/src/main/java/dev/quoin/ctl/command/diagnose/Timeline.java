@@ -65,6 +65,18 @@ record Timeline(List<Slice> slices, Map<Long, String> names, long nowMillis) {
         return slices.stream().filter(other -> other.startMillis() == start).findAny();
     }
 
+    /** Returns true if the member has restarted after this minute. */
+    boolean endsProcess(Minute minute) {
+        return slices.stream()
+                .flatMap(slice -> slice.minutes().stream())
+                .filter(other -> other.member().equals(minute.member())
+                        && other.costs().getNumber() > minute.costs().getNumber())
+                .findFirst()
+                .filter(next ->
+                        next.costs().getProcessStartMillis() != minute.costs().getProcessStartMillis())
+                .isPresent();
+    }
+
     /** Returns the lower median, or 0 without values. */
     static double median(DoubleStream values) {
         double[] sorted = values.sorted().toArray();

@@ -106,8 +106,12 @@ final class Work {
                 || row.getRequestBytes() + row.getResponseBytes() >= SMALL_BYTES * calls;
     }
 
+    static boolean usesKeys(CostRow row) {
+        return row.getCalls() > 0 && KEY_METHODS.contains(row.getMethod());
+    }
+
     /** Returns true for the calls that are fast on a healthy cluster. */
     static boolean isShort(CostRow row) {
-        return row.getCalls() > 0 && KEY_METHODS.contains(row.getMethod()) && !isLarge(row);
+        return usesKeys(row) && !isLarge(row);
     }
 }

@@ -66,6 +66,19 @@ class DiagnosisTest {
     }
 
     @Test
+    void blamesAFloodThatSlowsOnlyTheListsOfOthers() {
+        CostRow.Builder victim = row("search", "Range", "/index/", 60).setExaminedKeys(60_000);
+        hour.add(0, 57, victim.clone())
+                .add(
+                        57,
+                        60,
+                        victim.setTimeNanos(60_000_000_000L).setSlowCalls(60).setSlowSeconds(-1))
+                .add(57, 60, lists("reports", "/catalog/items/"));
+
+        assertThat(hour.causes()).containsExactly("list-flood reports /catalog/items/");
+    }
+
+    @Test
     void ignoresOneBurstOfSlowCalls() {
         hour.slowDown(20, 21)
                 .plantAll(20, 21, minute -> minute.getRowsBuilderList().forEach(row -> row.setSlowSeconds(0b11)));
@@ -135,6 +148,27 @@ class DiagnosisTest {
     }
 
     @Test
+    void blamesTheCompactorForListsThatNeverFinish() {
+        hour.add(
+                        57,
+                        60,
+                        row("indexer", "Range", "/catalog/", 300)
+                                .setErrors(30)
+                                .setMainError(EtcdError.COMPACTED.text()))
+                .add(57, 60, row("janitor", "Compact", "", 30));
+
+        assertThat(hour.causes()).containsExactly("frequent-compaction janitor");
+    }
+
+    @Test
+    void ignoresTheStreamsThatAStoppingMemberEnds() {
+        hour.add(20, 21, row("app1", "Watch", "/a/", 0).setErrors(200).setMainError("UNAVAILABLE"))
+                .plant(0, 21, 60, minute -> minute.setProcessStartMillis(Hour.START + 21 * 60_000));
+
+        assertThat(hour.causes()).isEmpty();
+    }
+
+    @Test
     void takesTheWaitsOfALimitedClientForNoSlowdown() {
         hour.add(
                 57, 60, puts("batch", "/b/", 300).setTimeNanos(300_000_000_000L).setLimitedCalls(300));
@@ -145,12 +179,15 @@ class DiagnosisTest {
     @Test
     void reportsALeakOnlyWhileItGrows() {
         for (int minute = 0; minute < Hour.MINUTES; minute++) {
-            hour.add(minute, minute + 1, row("leaky", "Watch", "/a/", 0).setWatches(Math.max(0, minute - 55) * 90))
+            hour.add(minute, minute + 1, row("leaky", "Watch", "/a/", 0).setWatches(Math.max(0, minute - 55) * 90L))
                     .add(
                             minute,
                             minute + 1,
-                            row("fleet", "Watch", "/b/", 0).setWatches(Math.clamp(minute - 9, 0, 5) * 900))
-                    .add(minute, minute + 1, row("new", "LeaseGrant", "", 0).setLeases(Math.max(0, minute - 57) * 900));
+                            row("fleet", "Watch", "/b/", 0).setWatches(Math.clamp(minute - 9, 0, 5) * 900L))
+                    .add(
+                            minute,
+                            minute + 1,
+                            row("new", "LeaseGrant", "", 0).setLeases(Math.max(0, minute - 57) * 900L));
         }
 
         assertThat(hour.causes()).containsExactly("many-watches leaky /a/");

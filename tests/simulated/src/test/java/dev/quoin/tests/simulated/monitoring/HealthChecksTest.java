@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -312,6 +313,27 @@ class HealthChecksTest {
     }
 
     @Test
+    void reportsAShortQueueOnlyIfItsWaitersGiveUp() {
+        start();
+        IntFunction<RecordedCall> lock = lease -> {
+            call(leader, EtcdMethods.LEASE_GRANT, "TTL: 3600 ID: " + lease);
+            RecordedCall attempt = leader.begin(
+                    EtcdMethods.LOCK_LOCK, request(EtcdMethods.LOCK_LOCK, "name: 'jobs' lease: " + lease), Map.of());
+            cluster.run(Duration.ofSeconds(5));
+            return attempt;
+        };
+        lock.apply(1);
+        lock.apply(2);
+        staysHealthy(60, () -> {});
+
+        for (int lease = 3; lease <= 5; lease++) {
+            lock.apply(lease).cancel();
+        }
+
+        assertThat(await(leader, NamedCheck.LOCK_QUEUE).getEvidence()).contains("with lease 1,", "gave up: 3.");
+    }
+
+    @Test
     void acceptsAnElectionWithManyCandidates() {
         start();
         for (int lease = 1; lease <= 15; lease++) {
@@ -377,7 +399,8 @@ class HealthChecksTest {
 
         CheckResult result = await(cluster.machines.get(1), NamedCheck.LOCK_QUEUE);
 
-        assertThat(result.getSummary()).startsWith("29 clients wait for the lock \"jobs/\"");
+        assertThat(result.getSummary()).isEqualTo("The holder of the lock \"jobs/\" does not release it.");
+        assertThat(result.getEvidence()).contains("Clients that wait: 29.");
         assertThat(result.getEvidence())
                 .contains(
                         "\"jobs/" + (isClientSide ? 99 : 1) + "\" with lease 1,", "The lease belongs to the client at");
