@@ -24,9 +24,10 @@ func application(endpoint, caFile, user, password string) {
 	}
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(pem)
-	client, err := clientv3.New(clientv3.Config{
+	config := clientv3.Config{
 		Endpoints: []string{endpoint}, TLS: &tls.Config{RootCAs: roots}, Username: user, Password: password,
-	})
+	}
+	client, err := clientv3.New(config)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -37,6 +38,10 @@ func application(endpoint, caFile, user, password string) {
 	var locks sync.Map
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		command, name, _ := strings.Cut(lines.Text(), " ")
+		if command == "watch-once" {
+			go watchOnce(config, name)
+			continue
+		}
 		go func() {
 			if result, err := runCommand(session, &locks, command, name); err != nil {
 				fmt.Printf("failed %s: %v\n", command, err)
@@ -68,17 +73,30 @@ func runCommand(session *concurrency.Session, locks *sync.Map, command, name str
 	return "", errors.New("unknown command")
 }
 
+// watchOnce watches a key with a client of its own, and relies on the library to resume the watch.
+func watchOnce(config clientv3.Config, key string) {
+	client, err := clientv3.New(config)
+	if err == nil {
+		err = watch(client, key)
+	}
+	fmt.Printf("failed watch-once: %v\n", err)
+}
+
 func watchForever(client *clientv3.Client, key string) {
 	for {
-		for response := range client.Watch(context.Background(), key, clientv3.WithCreatedNotify()) {
-			if response.Err() != nil {
-				log.Println("watch", key, response.Err())
-			} else if response.Created {
-				fmt.Println("watching", key)
-			}
-			for _, event := range response.Events {
-				fmt.Println("event", key, string(event.Kv.Value))
-			}
+		log.Println("watch", key, watch(client, key))
+	}
+}
+
+// watch prints the events of a key until the library ends the watch.
+func watch(client *clientv3.Client, key string) (err error) {
+	for response := range client.Watch(context.Background(), key, clientv3.WithCreatedNotify()) {
+		if err = response.Err(); err == nil && response.Created {
+			fmt.Println("watching", key)
+		}
+		for _, event := range response.Events {
+			fmt.Println("event", key, string(event.Kv.Value))
 		}
 	}
+	return err
 }

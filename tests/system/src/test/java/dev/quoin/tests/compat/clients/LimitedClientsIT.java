@@ -21,6 +21,7 @@ import io.grpc.Metadata;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -106,6 +108,34 @@ class LimitedClientsIT {
         recoversFromAFullHeap();
     }
 
+    /** Each client logs in to reopen its stream, and the last logins wait for more than 5 s. */
+    @ParameterizedTest
+    @CsvSource({"80, block: true", "12, block: true max_writes_per_second: 1"})
+    void manyGoClientsKeepTheirWatchesWhileTheirAddressIsBlocked(int clients, String limits, @TempDir Path directory)
+            throws Exception {
+        ForeignClient.GO.buildOrSkip();
+        String endpoint = "127.0.0.1:" + members.nodes().getFirst().ports().client();
+        application = new ClientApplication(
+                ForeignClient.GO, List.of(endpoint, caFile.toString(), "app", "secret"), directory.resolve("output"));
+        for (int i = 0; i < clients; i++) {
+            application.send("watch-once /a");
+        }
+        await("all watches", () -> Collections.frequency(application.lines(), "watching /a") == clients);
+
+        call(EtcdMethods.QUOTAS_SET_LIMIT, "rule { client: '127.0.0.1' " + limits + " }");
+        try {
+            // The block ends each stream, including the renewals of the session, and then holds its successor.
+            awaitRejections(2 * (clients + 1));
+            call(EtcdMethods.AUTHENTICATE, "name: 'root' password: 'secret'");
+        } finally {
+            call(EtcdMethods.QUOTAS_REMOVE_LIMIT, "client: '127.0.0.1'");
+        }
+
+        call(EtcdMethods.KV_PUT, "key: '/a' value: 'after'");
+        await("all events", () -> Collections.frequency(application.lines(), "event /a after") == clients);
+        assertThat(application.lines()).noneMatch(line -> line.startsWith("failed"));
+    }
+
     private void recoversFromABlock(boolean campaigns) throws Exception {
         run("watch /a", "watching /a");
         run("lock /mutex", "locked /mutex");
@@ -126,7 +156,8 @@ class LimitedClientsIT {
         }
         run("unlock /mutex", "unlocked /mutex");
         assertThat(count("/mutex") + count("/locks/")).as("the lock's keys").isZero();
-        awaitRejections(6);
+        // Go's client reopens each of its two streams only once.
+        awaitRejections(campaigns ? 5 : 6);
         assertThat(application.lines())
                 .doesNotContain("event /a during", "watching /b", "elected /election")
                 .anyMatch(line -> line.startsWith("failed get: ") && line.contains(LIMITED));
@@ -147,8 +178,11 @@ class LimitedClientsIT {
         awaitRejections(3);
         expectEvent("/a", "at-the-limit");
         assertThat(application.lines()).doesNotContain("watching /c");
+        await("the error", () -> application.transcript().contains("limited this client's watches"));
 
         removeRule();
+        expectEvent("/a", "after-the-limit");
+        expectEvent("/b", "after-the-limit");
         expect("watching /c");
         expectEvent("/c", "after-the-limit");
     }
