@@ -176,6 +176,7 @@ final class Services {
                         limits,
                         authorizer,
                         cluster.proposer::countRefusal,
+                        cluster.housekeeping,
                         host.clock()),
                 new TokenWaits(authorizer),
                 new LimitStage(

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /** The listener for a stream that was rejected when it opened. */
 public final class EndedStream implements CallListener {
-    private static final EndedStream INSTANCE = new EndedStream();
+    static final EndedStream INSTANCE = new EndedStream();
 
     private EndedStream() {}
 

@@ -1,6 +1,7 @@
 package dev.quoin.core.rpc;
 
 import dev.quoin.api.consensus.ConsensusNode;
+import dev.quoin.api.host.Agent;
 import dev.quoin.api.host.Clock;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
@@ -78,6 +79,7 @@ public final class CallAdmission {
             RequestOptions limits,
             Authorizer authorizer,
             Runnable onRefusedWrite,
+            Agent timers,
             Clock clock) {
         this.onRefusedWrite = onRefusedWrite;
         this.refusals = new RepeatedRefusals(clock);
@@ -86,7 +88,7 @@ public final class CallAdmission {
         this.authorizer = authorizer;
         this.role = role;
         this.health = health;
-        this.open = new OpenStreams(heap);
+        this.open = new OpenStreams(heap, timers);
         this.consensus = consensus;
         this.streams = streams;
     }

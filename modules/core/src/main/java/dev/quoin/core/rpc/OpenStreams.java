@@ -1,14 +1,14 @@
 package dev.quoin.core.rpc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.quoin.api.host.Agent;
 import dev.quoin.api.transport.Call;
 import dev.quoin.api.transport.CallListener;
 import dev.quoin.api.transport.StatusCode;
 import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.memory.HeapLimit;
-import dev.quoin.core.response.EndedStream;
-import dev.quoin.core.response.RequestException;
 import dev.quoin.core.response.Resumable;
+import dev.quoin.core.response.StreamRefusals;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,10 @@ final class OpenStreams {
     private final AtomicLong bytes = new AtomicLong();
     private final HeapLimit.Resource memory;
 
-    OpenStreams(HeapLimit heap) {
+    private final StreamRefusals refusals;
+
+    OpenStreams(HeapLimit heap, Agent timers) {
+        this.refusals = new StreamRefusals(timers);
         this.memory = heap.register("streams", bytes::get);
     }
 
@@ -33,10 +36,9 @@ final class OpenStreams {
      * @param keepsRequest true if the stream has one request, which the handler keeps until the stream ends
      */
     CallListener open(Call call, StreamHandler handler, boolean keepsRequest) {
-        try {
-            memory.require(STREAM_BYTES);
-        } catch (RequestException e) {
-            return EndedStream.with(call, e);
+        String refusal = memory.refusal(STREAM_BYTES);
+        if (refusal != null) {
+            return refusals.refuse(call, refusal);
         }
         bytes.addAndGet(STREAM_BYTES);
         CountedCall counted = new CountedCall(call);

@@ -9,6 +9,7 @@ import dev.quoin.api.transport.StreamHandler;
 import dev.quoin.core.memory.HeapLimit;
 import dev.quoin.core.response.EndedStream;
 import dev.quoin.core.response.ResponseHeaders;
+import dev.quoin.core.response.StreamRefusals;
 import dev.quoin.core.store.RevisionEvents;
 import dev.quoin.core.store.Store;
 import dev.quoin.protocol.error.EtcdError;
@@ -62,6 +63,7 @@ public final class WatchHub implements AutoCloseable {
     private final Progress progress;
     private final EventResponses events;
     private final Agent agent;
+    private final StreamRefusals refusals;
     private final Agent logAgent;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final AtomicInteger open = new AtomicInteger();
@@ -97,6 +99,7 @@ public final class WatchHub implements AutoCloseable {
         this.permissions = permissions;
         requestBudget = new RequestBudget(heap.parent(), limits.queuedRequestBytes());
         agent = host.startAgent("watch", INBOX, this::afterBatch);
+        refusals = new StreamRefusals(agent);
         logAgent = host.startAgent("watch-log", INBOX, () -> {});
         feed = new Feed(limits.feedBatches(), limits.feedBytes(), heap.parent());
         Ring ring =
@@ -193,7 +196,7 @@ public final class WatchHub implements AutoCloseable {
         }
         if (open.incrementAndGet() > limits.maxStreams()) {
             open.decrementAndGet();
-            return EndedStream.with(call, EtcdError.REQUEST_TOO_MANY_REQUESTS);
+            return refusals.refuse(call, EtcdError.REQUEST_TOO_MANY_REQUESTS.text());
         }
         WatchStream stream = new WatchStream(call, requestBudget, permissions, this::signal);
         stream.start();

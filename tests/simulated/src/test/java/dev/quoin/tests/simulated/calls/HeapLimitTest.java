@@ -32,6 +32,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,18 @@ class HeapLimitTest {
         List<RecordedCall> open = untilRefused(i -> openStream(), "streams");
         open.getFirst().cancel();
         assertThat(openStream().isEnded()).isFalse();
+    }
+
+    @Test
+    void refusesAWatchStreamOfGoWithTheCodeAfterWhichItResumes() {
+        start();
+        untilRefused(i -> openStream(), "streams");
+
+        RecordedCall refused = responded(fixture.begin(
+                EtcdMethods.WATCH, WatchRequest.getDefaultInstance(), Map.of("user-agent", "grpc-go/1.83.2")));
+
+        assertThat(refused.status()).isEqualTo(StatusCode.UNAVAILABLE);
+        assertThat(refused.text()).isEqualTo(refusal("streams"));
     }
 
     @Test
