@@ -19,6 +19,7 @@ import dev.quoin.protocol.rpc.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     private @Nullable ArrayDeque<Delays.Held> waiting;
 
     /** Go's client logs in to reopen a stream, so the refusal of a block waits until the block ends. */
-    private boolean isHeld;
+    private volatile Delays.@Nullable Held hold;
 
     private boolean isHalfClosePending;
     private boolean hasRefusedWatch;
@@ -74,8 +75,9 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
         findRules();
         boolean isObserver = method == EtcdMethods.ELECTION_OBSERVE;
         boolean reopens = (method == EtcdMethods.WATCH || method == EtcdMethods.LEASE_KEEP_ALIVE) && acceptsRefusal();
-        isHeld = reopens && deadlineNanos() == Long.MAX_VALUE && Refusal.isBlocked(rules);
-        if (isHeld) {
+        boolean mayHold = reopens && deadlineNanos() == Long.MAX_VALUE && Refusal.isBlocked(rules);
+        hold = mayHold ? delays.hold(rules, ByteBuffer.allocate(0)) : null;
+        if (hold != null) {
             delays.limits().countRejected(rules);
         } else if (Refusal.isBlocked(rules)) {
             delays.reject(this, rules, Refusal.BLOCKED);
@@ -97,8 +99,10 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
     void applyRules() {
         findRules();
         loop().execute(() -> {
-            if (!hasEnded && (Refusal.isBlocked(rules) ? handler != null : isHeld)) {
+            if (!hasEnded && Refusal.isBlocked(rules) && handler != null) {
                 abort(Refusal.BLOCKED);
+            } else if (!hasEnded && !Refusal.isBlocked(rules) && hold != null) {
+                fail(StatusCode.UNAVAILABLE, Refusal.BLOCKED.text);
             }
         });
     }
@@ -288,6 +292,7 @@ final class LimitedStream extends ForwardedCall implements CallListener, Resumab
 
     private void release() {
         synchronized (this) {
+            Optional.ofNullable(hasEnded ? null : hold).ifPresent(Delays.Held::release);
             setWatches(0);
             hasEnded = true;
         }

@@ -21,6 +21,7 @@ import dev.quoin.core.peer.StatusRpc;
 import dev.quoin.core.read.LinearizableReads;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.HeapBudget;
+import dev.quoin.core.response.LimitCodes;
 import dev.quoin.protocol.error.EtcdError;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -311,7 +312,11 @@ public final class Relay {
             relayed.increment();
             shownIndex = Math.max(shownIndex, reply.applied());
             shown.accept(reply.revision());
-            if (reply.code() != StatusCode.OK) {
+            if (reply.code() == StatusCode.RESOURCE_EXHAUSTED
+                    && reply.text().startsWith(EtcdError.REQUEST_TOO_MANY_REQUESTS.text())) {
+                // Only this member knows the client's library.
+                endRelayed(() -> LimitCodes.fail(call, reply.text()));
+            } else if (reply.code() != StatusCode.OK) {
                 endRelayed(() -> call.fail(reply.code(), reply.text()));
             } else if (reply.size() <= reply.chunk().remaining()) {
                 endRelayed(() -> call.complete(reply.chunk()));

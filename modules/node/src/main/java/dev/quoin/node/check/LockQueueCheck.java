@@ -2,6 +2,7 @@ package dev.quoin.node.check;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.quoin.core.lease.LeaseTable;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.core.store.KeyScan;
 import dev.quoin.core.store.KvRecord;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Reports a lock whose holder does not change, if its queue is long or its waiters give up.
@@ -37,7 +38,11 @@ import org.jspecify.annotations.Nullable;
 final class LockQueueCheck implements Check {
     private static final int MIN_WAITERS = 10;
     private static final int MIN_GIVEN_UP = 3;
-    private static final int MAX_EMPTY_RUNS = 15;
+    private static final int MIN_LOCAL_WAITERS = 2;
+
+    /** A queue is followed, and an attempt that gave up is counted, for 2 minutes. */
+    private static final int REMEMBERED_RUNS = 60;
+
     private static final Duration MIN_AGE = Duration.ofSeconds(20);
 
     // These limits bound the work of one run.
@@ -52,6 +57,7 @@ final class LockQueueCheck implements Check {
     /** The queues of the previous run. They are followed by their keys, because their watches move between members. */
     private Map<Contender, Queue> known = Map.of();
 
+    private long runs;
     private int scannedKeys;
     private int scannedBytes;
 
@@ -61,11 +67,17 @@ final class LockQueueCheck implements Check {
     /**
      * The waiters of one holder.
      *
-     * @param waiters the create revisions of their keys
-     * @param givenUp the number of waiters that have left while the holder stayed
-     * @param emptyRuns the number of consecutive runs without a waiter
+     * @param givenUp the runs in which a waiter has recently removed its key, although its lease lives on
+     * @param watchedRun the last run in which a watch on this member showed a waiter
+     * @param mostWatches the highest number of such watches in one run
      */
-    private record Queue(String directory, Set<Long> waiters, int givenUp, int emptyRuns) {}
+    private record Queue(
+            String directory, Set<Contender> waiters, List<Long> givenUp, long watchedRun, int mostWatches) {
+        boolean isStarving() {
+            return givenUp.size() >= MIN_GIVEN_UP
+                    || (waiters.size() >= MIN_WAITERS && mostWatches >= MIN_LOCAL_WAITERS);
+        }
+    }
 
     LockQueueCheck(MemberFacts facts) {
         this.facts = facts;
@@ -83,13 +95,14 @@ final class LockQueueCheck implements Check {
                         .add(watch);
             }
         }
+        runs++;
         directories.remove("");
         known.values().forEach(queue -> directories.putIfAbsent(queue.directory, List.of()));
         known = directories.isEmpty() ? Map.of() : queues(directories);
         List<Problem> problems = new ArrayList<>();
         streaks.update(known.keySet()).forEach((holder, age) -> {
             Queue queue = Objects.requireNonNull(known.get(holder));
-            if (age.compareTo(MIN_AGE) >= 0 && (queue.waiters.size() >= MIN_WAITERS || queue.givenUp >= MIN_GIVEN_UP)) {
+            if (age.compareTo(MIN_AGE) >= 0 && queue.isStarving()) {
                 problems.add(problem(holder, queue, age));
             }
         });
@@ -112,31 +125,33 @@ final class LockQueueCheck implements Check {
                         List<Contender> keys = contenders(view, directory.getKey());
                         // The key of an election has a value, and its leader is meant to stay.
                         if (!keys.isEmpty() && keys.getFirst().isEmpty) {
-                            Queue before = known.get(keys.getFirst());
-                            if (before != null || isQueue(keys, directory.getValue())) {
-                                follow(directory.getKey(), keys, before)
-                                        .ifPresent(queue -> queues.put(keys.getFirst(), queue));
-                            }
+                            follow(view, directory.getKey(), keys, awaited(keys, directory.getValue()))
+                                    .ifPresent(queue -> queues.put(keys.getFirst(), queue));
                         }
                     });
         }
         return queues;
     }
 
-    /** Returns the queue behind the first key, unless nobody waits any more. */
-    private static Optional<Queue> follow(String directory, List<Contender> keys, @Nullable Queue before) {
-        Set<Long> waiters = keys.stream().skip(1).map(Contender::createRevision).collect(Collectors.toSet());
-        int givenUp = before == null
-                ? 0
-                : before.givenUp
-                        + (int) before.waiters.stream()
+    /** Returns the queue behind the first key, if a watch has recently shown that the keys form one. */
+    private Optional<Queue> follow(StoreView view, String directory, List<Contender> keys, int watches) {
+        Queue before =
+                known.getOrDefault(keys.getFirst(), new Queue(directory, Set.of(), List.of(), Long.MIN_VALUE, 0));
+        long watchedRun = watches > 0 ? runs : before.watchedRun;
+        if (watchedRun < runs - REMEMBERED_RUNS) {
+            return Optional.empty();
+        }
+        Set<Contender> waiters = Set.copyOf(keys.subList(1, keys.size()));
+        // The lease of a waiter that was restarted ends with its key.
+        List<Long> givenUp = Stream.concat(
+                        before.givenUp.stream().filter(run -> run >= runs - REMEMBERED_RUNS),
+                        before.waiters.stream()
                                 .filter(waiter -> !waiters.contains(waiter))
-                                .count();
-        // Waiters that have given up together may pause before they try again.
-        int emptyRuns = waiters.isEmpty() && before != null ? before.emptyRuns + 1 : 0;
-        return emptyRuns > MAX_EMPTY_RUNS
-                ? Optional.empty()
-                : Optional.of(new Queue(directory, waiters, givenUp, emptyRuns));
+                                .limit(MAX_LOOKUPS)
+                                .filter(waiter -> LeaseTable.exists(view, waiter.lease))
+                                .map(_ -> runs))
+                .toList();
+        return Optional.of(new Queue(directory, waiters, givenUp, watchedRun, Math.max(watches, before.mostWatches)));
     }
 
     /** Samples the watches, so that the directories of other programs are not scanned. */
@@ -176,7 +191,8 @@ final class LockQueueCheck implements Check {
         return new Contender(text(record.key()), record.lease(), record.createRevision(), isEmpty);
     }
 
-    private static boolean isQueue(List<Contender> keys, List<WatchSurvey.KeyWatch> watches) {
+    /** Returns the number of keys for which a successor waits, or 0 if the watches do not fit a queue. */
+    private static int awaited(List<Contender> keys, List<WatchSurvey.KeyWatch> watches) {
         Map<String, Integer> places = new HashMap<>();
         keys.forEach(key -> places.put(key.key, places.size()));
         Set<Integer> awaited = new HashSet<>();
@@ -187,7 +203,7 @@ final class LockQueueCheck implements Check {
                 continue;
             }
             if (place == keys.size() - 1) {
-                return false;
+                return 0;
             }
             if (mayWaitFor(watch, keys.get(place)) && watch.startRevision() >= keys.get(place + 1).createRevision) {
                 awaited.add(place);
@@ -195,7 +211,7 @@ final class LockQueueCheck implements Check {
                 others++;
             }
         }
-        return awaited.size() > others;
+        return awaited.size() > others ? awaited.size() : 0;
     }
 
     private Problem problem(Contender holder, Queue queue, Duration age) {
@@ -206,7 +222,7 @@ final class LockQueueCheck implements Check {
                 "The holder of the lock " + directory + " does not release it.",
                 "The holder has the key " + CheckText.key(holder.key.getBytes(ISO_8859_1)) + " with lease " + lease
                         + ", and has held it for at least " + CheckText.duration(age) + ". Clients that wait: "
-                        + queue.waiters.size() + ". Attempts that gave up: " + queue.givenUp + "."
+                        + queue.waiters.size() + ". Attempts that gave up: " + queue.givenUp.size() + "."
                         + facts.costs()
                                 .leaseOwner(holder.lease)
                                 .map(owner ->

@@ -92,7 +92,9 @@ final class Advice {
         Predicate<CostRow> affected;
         // Anyone can name a user in a login, so only an address's rate slows logins.
         boolean isLogin = flood.list().getFirst().getMethod().equals(Work.LOGIN);
-        if (!isLogin && isOwnName(party.user()) && floodsEverywhere(flood, recent.where(ofUser), baseline)) {
+        if (isLogin && party.user().equals("root")) {
+            return "Make that program keep its token, and give it a user of its own. No limit slows the logins of root.";
+        } else if (!isLogin && isOwnName(party.user()) && floodsEverywhere(flood, recent.where(ofUser), baseline)) {
             target.setUser(party.user());
             affected = ofUser;
         } else if (IP_ADDRESS.matcher(party.address()).matches()

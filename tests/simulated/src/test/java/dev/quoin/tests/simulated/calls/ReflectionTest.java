@@ -35,8 +35,8 @@ class ReflectionTest {
             assertThat(query(version, list).getListServicesResponse().getServiceList())
                     .extracting(ServiceResponse::getName)
                     .contains("etcdserverpb.KV", "v3lockpb.Lock", "grpc.reflection.v1.ServerReflection")
-                    .contains("quoinpb.Quotas")
-                    .hasSize(15);
+                    .contains("quoinpb.Quotas", "quoinpb.Checks")
+                    .hasSize(16);
         }
     }
 

@@ -324,6 +324,10 @@ class HealthChecksTest {
         };
         lock.apply(1);
         lock.apply(2);
+        for (int restarted = 10; restarted < 15; restarted++) {
+            lock.apply(restarted);
+            call(leader, EtcdMethods.LEASE_REVOKE, "ID: " + restarted);
+        }
         staysHealthy(60, () -> {});
 
         for (int lease = 3; lease <= 5; lease++) {
@@ -331,6 +335,8 @@ class HealthChecksTest {
         }
 
         assertThat(await(leader, NamedCheck.LOCK_QUEUE).getEvidence()).contains("with lease 1,", "gave up: 3.");
+        cluster.run(Duration.ofMinutes(2));
+        awaitHealthy();
     }
 
     @Test

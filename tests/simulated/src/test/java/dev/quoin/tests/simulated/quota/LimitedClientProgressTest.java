@@ -235,6 +235,7 @@ class LimitedClientProgressTest {
         fixture.run("the stream ends", stream::isEnded);
 
         assertThat(stream.text()).contains(BLOCKED);
+        assertThat(stream.status()).isEqualTo(StatusCode.UNAVAILABLE);
         assertThat(stream.messages()).isEmpty();
     }
 
