@@ -27,4 +27,13 @@ public interface Callers {
             return "unknown";
         }
     }
+
+    /** Returns the name of a call's user, or an empty string if its credentials are missing or invalid. */
+    default String userNameOf(Call call) {
+        try {
+            return of(call).username();
+        } catch (RequestException e) {
+            return "";
+        }
+    }
 }

@@ -14,7 +14,6 @@ import dev.quoin.core.quota.ClientLimits;
 import dev.quoin.core.response.CallResponses;
 import dev.quoin.core.response.Decoding;
 import dev.quoin.core.response.HeapBudget;
-import dev.quoin.core.response.RequestException;
 import dev.quoin.core.rpc.ForwardedCall;
 import dev.quoin.core.store.Store;
 import dev.quoin.core.wire.Nesting;
@@ -72,7 +71,7 @@ public final class LimitStage {
             return next;
         }
         UnaryHandler handler = method == EtcdMethods.LOCK_LOCK || method == EtcdMethods.ELECTION_CAMPAIGN
-                ? (call, request) -> next.handle(new ContendingCall(call, userOf(call)), request)
+                ? (call, request) -> next.handle(new ContendingCall(call, callers.userNameOf(call)), request)
                 : next;
         return (call, request) -> {
             List<ClientLimit> rules = limits.isEmpty() ? List.of() : rulesOf(method, call);
@@ -162,22 +161,14 @@ public final class LimitStage {
         // A stream outlives its token, so the user must be determined when it opens.
         return Cost.of(method) == null
                 ? next
-                : call -> new LimitedStream(call, method, userOf(call), delays, releases, streams).open(next);
+                : call ->
+                        new LimitedStream(call, method, callers.userNameOf(call), delays, releases, streams).open(next);
     }
 
     /** No user's rule applies to a login, because anybody can send any name, and could use up that user's turns. */
     private List<ClientLimit> rulesOf(EtcdMethods method, Call call) {
         boolean needsUser = limits.hasUserRules() && method != EtcdMethods.AUTHENTICATE;
-        return limits.find(needsUser ? userOf(call) : "", call.remoteAddress());
-    }
-
-    /** Returns an empty name if the credentials are missing or invalid. A later stage rejects such a call. */
-    private String userOf(Call call) {
-        try {
-            return callers.of(call).username();
-        } catch (RequestException e) {
-            return "";
-        }
+        return limits.find(needsUser ? callers.userNameOf(call) : "", call.remoteAddress());
     }
 
     /** A call that waits for a lock or an election. Its handler polls for cancellation, and then leaves the queue. */

@@ -11,7 +11,6 @@ import dev.quoin.api.transport.UnaryHandler;
 import dev.quoin.core.caller.CallObserver;
 import dev.quoin.core.cost.CostTable;
 import dev.quoin.core.cost.RequestShape;
-import dev.quoin.core.response.RequestException;
 import dev.quoin.protocol.method.EtcdMethods;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -80,11 +79,7 @@ public final class ApiMeters {
 
     /** Returns the user to charge for a call, or an empty string if it has no valid credentials. */
     String userOf(Call call) {
-        try {
-            return observers.callers().of(call).username();
-        } catch (RequestException e) {
-            return "";
-        }
+        return observers.callers().userNameOf(call);
     }
 
     /** Links this stage to {@code next}. */

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.quoin.api.transport.Call;
 import dev.quoin.core.caller.Callers;
 import dev.quoin.core.response.CallResponses;
-import dev.quoin.core.response.RequestException;
 import dev.quoin.core.store.KeyRange;
 import dev.quoin.protocol.watchers.HeldWatch;
 import dev.quoin.protocol.watchers.WatcherListResponse;
@@ -61,7 +60,7 @@ public final class WatchLister {
                 if (list.getWatchesCount() == MAX_LISTED || bytes >= MAX_LISTED_BYTES) {
                     break;
                 }
-                HeldWatch held = held(watcher, user(stream.call()));
+                HeldWatch held = held(watcher, callers.userNameOf(stream.call()));
                 bytes += held.getSerializedSize();
                 list.addWatches(held);
             }
@@ -73,14 +72,6 @@ public final class WatchLister {
      * Returns the stream's user, or an empty string if the stream's token is no longer valid. A stream can outlive its
      * token.
      */
-    private String user(Call call) {
-        try {
-            return callers.of(call).username();
-        } catch (RequestException e) {
-            return "";
-        }
-    }
-
     private static HeldWatch held(Watcher watcher, String user) {
         return HeldWatch.newBuilder()
                 .setClient(watcher.stream().call().remoteAddress())
