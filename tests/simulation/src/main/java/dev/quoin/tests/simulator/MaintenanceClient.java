@@ -137,6 +137,7 @@ final class MaintenanceClient extends Client {
                 EtcdMethods.QUOTAS_USAGE,
                 EtcdMethods.WATCHERS_LIST,
                 EtcdMethods.COSTS_LIST,
+                EtcdMethods.CHECKS_LIST,
                 EtcdMethods.RECORDER_RECORD,
                 EtcdMethods.HEALTH_CHECK,
                 EtcdMethods.HEALTH_LIST,

@@ -25,6 +25,9 @@ class MemberPowerLossTest {
     /** A running member writes its commit index without a sync. The verifiers check the entries. */
     private static final String LOG_TAIL = "content of .*\\.log";
 
+    /** Only diagnose reads these files. Nothing waits for them, and the verifier starts on each of their states. */
+    private static final String EVIDENCE = "(name|content) of .*/member/(process|costs)";
+
     private Path outside;
     private Path root;
 
@@ -89,7 +92,8 @@ class MemberPowerLossTest {
                 assertThat(values).containsExactly(RealFiles.VALUE);
             }
         };
-        RealFiles.explorer(root, starts, LOG_TAIL).run(Member.class, List.of(root.toString(), dataDir, flags));
+        RealFiles.explorer(root, starts, LOG_TAIL, EVIDENCE)
+                .run(Member.class, List.of(root.toString(), dataDir, flags));
     }
 
     /** Starts a member in step 1, and writes the value in step 2. */
