@@ -9,6 +9,7 @@ import dev.quoin.api.host.Clock;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -95,8 +96,8 @@ final class PasswordCache {
                 entries.pollFirstEntry();
             }
             scheduleSweep();
-        } else if (entries.get(id) instanceof Entry entry) {
-            entry.hasUnpaidGuess = false;
+        } else {
+            Optional.ofNullable(entries.get(id)).ifPresent(entry -> entry.hasUnpaidGuess = false);
         }
     }
 

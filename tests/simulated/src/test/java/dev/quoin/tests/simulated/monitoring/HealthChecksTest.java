@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -315,28 +314,29 @@ class HealthChecksTest {
     @Test
     void reportsAShortQueueOnlyIfItsWaitersGiveUp() {
         start();
-        IntFunction<RecordedCall> lock = lease -> {
-            call(leader, EtcdMethods.LEASE_GRANT, "TTL: 3600 ID: " + lease);
-            RecordedCall attempt = leader.begin(
-                    EtcdMethods.LOCK_LOCK, request(EtcdMethods.LOCK_LOCK, "name: 'jobs' lease: " + lease), Map.of());
-            cluster.run(Duration.ofSeconds(5));
-            return attempt;
-        };
-        lock.apply(1);
-        lock.apply(2);
+        lock(1);
+        lock(2);
         for (int restarted = 10; restarted < 15; restarted++) {
-            lock.apply(restarted);
+            lock(restarted);
             call(leader, EtcdMethods.LEASE_REVOKE, "ID: " + restarted);
         }
         staysHealthy(60, () -> {});
 
         for (int lease = 3; lease <= 5; lease++) {
-            lock.apply(lease).cancel();
+            lock(lease).cancel();
         }
 
         assertThat(await(leader, NamedCheck.LOCK_QUEUE).getEvidence()).contains("with lease 1,", "gave up: 3.");
         cluster.run(Duration.ofMinutes(2));
         awaitHealthy();
+    }
+
+    private RecordedCall lock(int lease) {
+        call(leader, EtcdMethods.LEASE_GRANT, "TTL: 3600 ID: " + lease);
+        RecordedCall attempt = leader.begin(
+                EtcdMethods.LOCK_LOCK, request(EtcdMethods.LOCK_LOCK, "name: 'jobs' lease: " + lease), Map.of());
+        cluster.run(Duration.ofSeconds(5));
+        return attempt;
     }
 
     @Test
