@@ -26,6 +26,9 @@ import java.util.function.Function;
 
 /** Asks all members of a cluster at once, at their advertised client URLs. Needs no quorum. Thread-safe. */
 public final class CostReader implements AutoCloseable {
+    /** The reason that is given for a member that has not responded. */
+    public static final String SILENT = "it is down, or did not respond in time";
+
     private static final String NEEDS_ROOT = "this needs the role root";
 
     private final Run run;
@@ -127,7 +130,7 @@ public final class CostReader implements AutoCloseable {
         if (failure.is(EtcdError.PERMISSION_DENIED) || failure.is(EtcdError.USER_EMPTY)) {
             return NEEDS_ROOT;
         }
-        return failure.isTimeout() ? "it is down, or did not respond in time" : Display.text(Bytes.of(failure.text()));
+        return failure.isTimeout() ? SILENT : Display.text(Bytes.of(failure.text()));
     }
 
     private static MemberCosts failed(Member member, String reason) {

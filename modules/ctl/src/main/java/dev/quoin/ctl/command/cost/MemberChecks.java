@@ -50,7 +50,7 @@ public record MemberChecks(long id, String name, List<CheckResult> results, Stri
         if (failure.is(EtcdError.PERMISSION_DENIED) || failure.is(EtcdError.USER_EMPTY)) {
             return "this needs the role root";
         }
-        return failure.isTimeout() ? "it is down, or did not respond in time" : Display.text(Bytes.of(failure.text()));
+        return failure.isTimeout() ? CostReader.SILENT : Display.text(Bytes.of(failure.text()));
     }
 
     private static MemberChecks failed(Member member, String reason) {

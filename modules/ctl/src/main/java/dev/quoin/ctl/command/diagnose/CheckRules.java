@@ -1,5 +1,6 @@
 package dev.quoin.ctl.command.diagnose;
 
+import dev.quoin.ctl.command.cost.CostReader;
 import dev.quoin.ctl.command.cost.Display;
 import dev.quoin.ctl.command.cost.MemberChecks;
 import dev.quoin.protocol.check.CheckResult;
@@ -32,6 +33,37 @@ final class CheckRules {
                 .toList();
     }
 
+    /**
+     * Returns the members that run, but do not respond to this command. The checks of the others report a member that
+     * is down.
+     */
+    static List<Symptom> silent(List<MemberChecks> members, Timeline timeline, long minute) {
+        return members.stream()
+                .filter(member -> member.failure().equals(CostReader.SILENT) && hasLivePeerLink(member, timeline))
+                .filter(member -> current(members, minute).stream()
+                        .noneMatch(
+                                check -> check.subject().values().containsAll(List.of("MEMBER_DOWN", member.name()))))
+                .map(member -> new Symptom(
+                        "silent-member",
+                        Map.of("member", member.name()),
+                        minute,
+                        0,
+                        "Member " + member.name() + " does not respond to this client.",
+                        "It has recently responded to its peers. Unless it has just stopped, its client port may be at"
+                                + " the limit for connections, or be unreachable from here.",
+                        _ -> "Read the log of " + member.name()
+                                + ". On its machine, diagnose --data-dir shows its checks and clients."))
+                .toList();
+    }
+
+    private static boolean hasLivePeerLink(MemberChecks member, Timeline timeline) {
+        return timeline.slices().stream()
+                .filter(slice -> timeline.isPresent(slice.startMillis()))
+                .flatMap(slice -> slice.minutes().stream())
+                .flatMap(each -> each.vitals().getPeersList().stream())
+                .anyMatch(peer -> peer.getPeerId() == member.id());
+    }
+
     private static boolean hasFailed(CheckResult result) {
         return result.getSeverity() == CheckResult.Severity.WARNING
                 || result.getSeverity() == CheckResult.Severity.ERROR;
@@ -50,6 +82,7 @@ final class CheckRules {
                 Display.sentence(result.getSummary()) + " (" + Display.text(result.getId()) + ", "
                         + result.getSeverity().name().toLowerCase(Locale.ROOT) + ")",
                 Display.sentence(result.getEvidence()),
-                isOngoing -> isOngoing ? Display.sentence(result.getRemedy()) : "None. The check does not fail now.");
+                isOngoing ->
+                        isOngoing ? Display.sentence(result.getRemedy()) : "None. No member reports this result now.");
     }
 }

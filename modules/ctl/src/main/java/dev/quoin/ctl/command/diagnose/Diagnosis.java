@@ -33,6 +33,7 @@ record Diagnosis(Timeline timeline, List<Finding> findings) {
         }
         List<Symptom> failingNow = CheckRules.current(checks, now);
         symptoms.addAll(failingNow);
+        symptoms.addAll(CheckRules.silent(checks, timeline, now));
         return new Diagnosis(
                 timeline,
                 Finding.episodes(

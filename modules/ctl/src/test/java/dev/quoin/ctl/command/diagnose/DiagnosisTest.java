@@ -4,11 +4,14 @@ import static dev.quoin.ctl.command.diagnose.Hour.delays;
 import static dev.quoin.ctl.command.diagnose.Hour.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quoin.ctl.command.cost.CostReader;
+import dev.quoin.ctl.command.cost.MemberChecks;
 import dev.quoin.protocol.check.CheckResult;
 import dev.quoin.protocol.cost.CostRow;
 import dev.quoin.protocol.cost.MemberVitals;
 import dev.quoin.protocol.error.EtcdError;
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -313,6 +316,16 @@ class DiagnosisTest {
         hour.plantAll(50, 60, minute -> minute.getVitalsBuilder().setTerm(2 + 3 * (minute.getNumber() - 49)));
 
         assertThat(hour.causes()).containsExactly("election");
+    }
+
+    @Test
+    void reportsAMemberThatRespondsOnlyToItsPeers() {
+        List<MemberChecks> checks = List.of(new MemberChecks(2, "m2", List.of(), CostReader.SILENT));
+
+        assertThat(Diagnosis.of(Timeline.of(hour.costs().subList(0, 2), null), checks, null)
+                        .findings())
+                .extracting(Finding::summary)
+                .containsExactly("Member m2 does not respond to this client.");
     }
 
     @Test
