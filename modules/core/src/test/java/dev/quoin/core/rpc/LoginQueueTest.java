@@ -22,7 +22,7 @@ class LoginQueueTest {
             new CallQueue.Limits(HeapAccounts.unlimited(), 256 << 10, host.clock()));
     private final List<RecordedCall> checked = new ArrayList<>();
 
-    /** In a flood, {@code @} stands for a new number in each login. */
+    /** In a flood, {@code @} becomes a new number in each login. */
     @ParameterizedTest
     @CsvSource({
         "10.0.0.7:1,  app,   app",

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The clients behind some rows. One user or one address may stand for many programs.
+ * The clients behind some rows. One user or one address may have many programs.
  *
  * @param user empty if the clients have no user, or several
  * @param address empty if the clients have several addresses

@@ -27,7 +27,7 @@ class FairTurnsTest {
         fixture.close();
     }
 
-    /** In a flood, {@code @} stands for one of a number of random names. */
+    /** In a flood, {@code @} becomes one of a number of random names. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             KV_RANGE | key: '/registry/events/' range_end: '/registry/events0'                     | 1       | 60
